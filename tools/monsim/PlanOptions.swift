@@ -28,6 +28,9 @@ struct PlanOptions: ParsableArguments {
     @Flag(help: "Use the connectivity election strategy.")
     var connectivity = false
 
+    @Flag(help: "Use Ceph's leases, as a quorum with ceph-mon does. They need clocks that run and agree.")
+    var leases = false
+
     @Flag(
         help:
             "Inject lasting, correlated faults, and compare outages with a run without failover and self-repair."
@@ -79,6 +82,7 @@ struct PlanOptions: ParsableArguments {
         if clients != defaults.clients { words += " --clients \(clients)" }
         if faults != defaults.faults { words += " --faults \(faults)" }
         if connectivity { words += " --connectivity" }
+        if leases { words += " --leases" }
         if correlated { words += " --correlated" }
         if let plant { words += " --plant \(plant)" }
         return words
@@ -90,7 +94,7 @@ struct PlanOptions: ParsableArguments {
             seed: seed, monitors: count, seconds: seconds, clients: clients, kinds: try kinds())
         if correlated { plan = SimulationPlan(correlatedSeed: seed, monitors: count, clients: clients) }
         plan.faults = try injectedFaults()
-        plan.electsByConnectivity = connectivity
+        (plan.electsByConnectivity, plan.usesLeases) = (connectivity, leases)
         return plan
     }
 }

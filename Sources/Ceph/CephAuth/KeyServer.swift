@@ -84,6 +84,8 @@ public struct KeyServer: Hashable, Sendable, KeyStore {
         var index = oldestFirst.count > 1 ? 1 : 0
         guard index < oldestFirst.count, let newest = oldestFirst.last else { return nil }
         if oldestFirst[index].value.expiration < now, index + 1 < oldestFirst.count { index += 1 }
+        // A clock that was ahead has rotated too early. Daemons fetch the new keys only when their old ones expire.
+        if oldestFirst[index].value.key.created > now, oldestFirst[0].value.expiration > now { index = 0 }
         let wanted = policy.ticketLifetime(of: service)
         let left = newest.value.expiration.seconds(since: now)
         // If the newest key has expired too, a rotation is imminent.

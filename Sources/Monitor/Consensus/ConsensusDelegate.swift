@@ -36,6 +36,8 @@ package enum ConsensusEvent {
     case quorumFormed(metadata: [Int: DaemonMetadata])
     /// All work in progress is void, because an election or a probe begins.
     case restarted(hadQuorum: Bool)
+    /// Another monitor leads, or has led since this one did, and has received the beacons of that time.
+    case otherLeaderSeen
     /// The store is about to be erased, and some committed values will never be seen.
     case fullSyncStarted
     /// A sync has changed the store, which must be read again.

@@ -12,7 +12,7 @@ public enum InjectedFault: String, CaseIterable, Sendable {
     case forgetUncommitted = "forget-uncommitted"
     /// A monitor forgets its proposal numbers when it restarts.
     case reuseProposalNumber = "reuse-proposal-number"
-    /// Reads are answered without a lease.
+    /// Reads are answered without a lease or a confirmation.
     case readWithoutLease = "read-without-lease"
     /// A forwarded request is applied a second time when it is resent.
     case applyForwardedTwice = "apply-forwarded-twice"
@@ -38,7 +38,7 @@ public enum InjectedFault: String, CaseIterable, Sendable {
     case trustOwnGlobalIDs = "trust-own-global-ids"
     /// A refused connection counts as proof that a monitor and its lease are gone.
     case trustRefusal = "trust-refusal"
-    /// A leader begins the next round although the previous round has used up the leases.
+    /// A leader does not renew the leases after a commit.
     case starveLeases = "starve-leases"
     /// A monitor leaves whether or not the quorum can spare it.
     case leaveWithoutPermit = "leave-without-permit"

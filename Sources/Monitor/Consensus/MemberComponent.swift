@@ -27,17 +27,23 @@ extension QuorumMember {
 
     /// The ranks of the other quorum members, in ascending order.
     var quorumPeers: [Int] {
-        var peers = quorum.sorted()
-        if let own = peers.firstIndex(of: rank) { peers.remove(at: own) }
-        return peers
+        var ranks = quorum.sorted()
+        if let own = ranks.firstIndex(of: rank) { ranks.remove(at: own) }
+        return ranks
     }
 
     /// Whether an election or a bootstrap is waiting for the write in progress.
     package var isLeavingQuorum: Bool { prober.isBootstrapDue || elections.isElectionDue }
     /// The ranks that have announced that they do not vote, because their disks are slow.
     package var abstainingRanks: Set<Int> { slowPeers.away }
-    /// The ranks that are probably down, whose votes are not worth waiting for.
-    var suspectedRanks: Set<Int> { failureDetector.suspects.union(abstainingRanks) }
+    /// The mode of the current quorum or, during an election, of the previous one.
+    var mode: QuorumMode { quorumState.terms.mode }
+
+    var offeredMode: QuorumMode {
+        if program.isCephMon { return .leases }
+        return tunables.shortLease > .zero && tunables.shortLease < tunables.lease
+            ? .heartbeats : .confirmedReads
+    }
 
     /// Leaves the current state and starts probing again, once no Paxos write is in progress.
     package func bootstrap() { prober.bootstrap() }

@@ -41,9 +41,14 @@ extension QuorumMember {
             toMonitor: addresses)
     }
 
-    /// Sends a notice to all other monitors of the monmap.
-    func broadcast(_ notice: PeerNotice) {
-        for peer in monmap.ranks.indices where peer != rank { send(notice.message, toRank: peer) }
+    func send(_ message: PeerMessage, to rank: Int) {
+        send(PeerCodec.encode(message, epoch: electionEpoch), toRank: rank)
+    }
+
+    /// Sends a message to all other monitors of the monmap.
+    func broadcast(_ message: PeerMessage, epoch: UInt32? = nil) {
+        let encoded = PeerCodec.encode(message, epoch: epoch ?? electionEpoch)
+        for peer in monmap.ranks.indices where peer != rank { send(encoded, toRank: peer) }
     }
 
     /// Replies on the connection on which a message arrived.
@@ -54,11 +59,20 @@ extension QuorumMember {
     /// Handles a message from another monitor, within a turn.
     /// - Returns: false if the message does not concern consensus.
     package func receive(_ body: any CephMessage, from peer: MonitorPeer) -> Bool {
-        // Every failed cast takes time, so the most frequent message is tested first.
+        // Every failed cast takes time, so the most frequent messages are tested first.
         if let message = body.as(MMonPaxos.self) {
             guard state != .synchronizing, let sender = rank(of: peer) else { return true }
             paxos.receive(message, from: sender)
             if isInQuorum { timeCheck.checkStamp(of: message, from: sender) }
+            return true
+        }
+        if let check = body.as(MTimeCheck2.self) {
+            guard let sender = rank(of: peer) else { return true }
+            if let (message, epoch) = PeerCodec.decode(check) {
+                receive(message, of: epoch, from: sender)
+            } else {
+                timeCheck.handle(check, from: sender)
+            }
             return true
         }
         switch body {
@@ -66,13 +80,6 @@ extension QuorumMember {
         case let message as MMonElection: receiveElection(message, from: peer)
         case let message as MMonSync: sync.handle(message, peer)
         case let message as MMonGetVersionReply: rebuild?.take(message, from: peer)
-        case let message as MTimeCheck2:
-            guard let sender = rank(of: peer) else { break }
-            if let notice = PeerNotice(message) {
-                receive(notice, from: sender)
-            } else {
-                timeCheck.handle(message, from: sender)
-            }
         case let message as MMonScrub: if let sender = rank(of: peer) { scrub.handle(message, from: sender) }
         case let message as MMonPing:
             if let sender = rank(of: peer) { elector.handlePing(message, from: sender) }
@@ -81,22 +88,33 @@ extension QuorumMember {
         return true
     }
 
-    private func receive(_ notice: PeerNotice, from sender: Int) {
-        switch notice.kind {
-        case .query, .away: if !slowDisk.isAway { slowPeers.handle(notice, from: sender) }
-        case .syncTime: slowDisk.note(syncTime: notice.time, of: sender)
-        case .covered: slowDisk.noteCovered(leaderSyncTime: notice.time)
-        case .slowDiskRequest, .repairRequest: permits.handleRequest(notice, from: sender)
-        case .permit: permits.handlePermit(notice)
-        case .resigned: paxos.leasePromise.release(monmap.ranks[sender], lastQuorum: notice.epoch)
-        case .slowVote: elector.expectSlowVote(from: sender, syncTime: notice.time)
+    private func receive(_ message: PeerMessage, of epoch: UInt32, from sender: Int) {
+        // A member that only waits for its disk before leaving the quorum must not appear healthy.
+        let isOfQuorum = epoch == electionEpoch && quorum.contains(sender) && !isLeavingQuorum
+        switch message {
+        case .confirm(let round) where isOfQuorum:
+            peers.heard(from: sender)
+            send(.confirmed(round: round), to: sender)
+        case .confirmed(let round) where isOfQuorum:
+            peers.heard(from: sender)
+            paxos.reads.noteConfirmation(of: round, from: sender)
+        case .confirm, .confirmed: break
+        case .syncTimeQuery: slowPeers.measure(for: sender)
+        case .away(let time): slowPeers.noteAbsence(of: sender, syncTime: time, epoch: epoch)
+        case .syncTime(let time): slowDisk.note(syncTime: time, of: sender)
+        case .covered(let time): slowDisk.noteCovered(leaderSyncTime: time)
+        case .permitRequest(let reason, let sent): permits.handleRequest(reason, sent: sent, from: sender)
+        case .permit(let sent): permits.handlePermit(requestSent: sent, epoch: epoch)
+        case .resigned:
+            if paxos.leasePromise.release(monmap.ranks[sender], lastQuorum: epoch) {
+                peers.continueWithout(sender, .resigned)
+            }
         case .catchingUp: paxos.slowDownForSync()
         }
     }
 
     private func receiveElection(_ message: MMonElection, from peer: MonitorPeer) {
         guard state != .probing, state != .synchronizing, state != .initializing else { return }
-        if message.op == .propose { elector.announceSlowVote() }
         paxos.writer.whenIdle { [self] in
             guard state != .probing, state != .shutdown, !slowDisk.isAway, let sender = rank(of: peer) else {
                 return
@@ -107,7 +125,7 @@ extension QuorumMember {
     }
 
     /// Handles a broken connection to or from another monitor.
-    package func peerReset(_ addresses: EntityAddressVector) { failureDetector.peerReset(addresses) }
+    package func peerReset(_ addresses: EntityAddressVector) { peers.peerReset(addresses) }
 
     /// Returns a peer's rank; nil if the peer is not in the monmap.
     package func rank(of peer: MonitorPeer) -> Int? {

@@ -39,7 +39,7 @@ package final class QuorumMember {
     package private(set) var hasEverJoined = false
     package private(set) var featureRequirements = FeatureRequirements()
     private(set) var requestedLocation = RequestedLocation()
-    var shortLease = ShortLease()
+    private var clock = QuorumClock()
 
     package private(set) lazy var paxos = Paxos(member: self)
     package private(set) lazy var elector = Elector(member: self, paxos: paxos)
@@ -49,7 +49,7 @@ package final class QuorumMember {
     package private(set) lazy var timeCheck = TimeCheck(member: self)
     package private(set) lazy var scrub = StoreScrub(member: self)
     private(set) lazy var sync = StoreSync(member: self, paxos: paxos)
-    private(set) lazy var failureDetector = PeerFailureDetector(member: self)
+    private(set) lazy var peers = PeerWatch(member: self)
     private(set) lazy var slowDisk = SlowDiskFailover(member: self)
     private(set) lazy var slowPeers = SlowPeers(member: self)
     private(set) lazy var permits = Permits(member: self)
@@ -112,6 +112,9 @@ package final class QuorumMember {
     /// Plans another attempt to replace the store, after ``StoreChange/abandoned``.
     package func postponeRepair() { repair.postpone() }
 
+    /// Replaces a partly unreadable store as soon as the quorum permits it.
+    package func planRepair() { repair.plan(.partlyUnreadable) }
+
     /// Whether the store differs from those of the majority, so that clients must use other monitors until it is replaced.
     package var isUnfitForClients: Bool { repair.excludesClients }
 
@@ -126,7 +129,16 @@ package final class QuorumMember {
         paxos.state = .active
     }
 
+    /// The time that this monitor has spent running in a quorum. The timeouts of daemons use this clock.
+    package var quorumTime: Duration { clock.time(at: environment.monotonicTime) }
+
+    /// - Parameter interval: the time until the next tick.
+    package func expectTick(after interval: Duration) {
+        clock.expectTick(after: interval, at: environment.monotonicTime)
+    }
+
     package func tick() {
+        timeCheck.tick()
         sync.serving.trim(at: environment.monotonicTime)
         repair.tick()
     }
@@ -135,7 +147,7 @@ package final class QuorumMember {
     package func resign() {
         guard state != .shutdown else { return }
         // Nothing is served between this notice and the shutdown.
-        if let epoch = paxos.leasePromise.quorumEpoch { broadcast(PeerNotice(.resigned, epoch: epoch)) }
+        if let epoch = paxos.leasePromise.quorumEpoch { broadcast(.resigned, epoch: epoch) }
         shutDown()
     }
 
@@ -149,6 +161,7 @@ package final class QuorumMember {
         sync.resetRequester()
         sync.serving.removeAll()
         slowDisk.stop()
+        peers.stop()
         timeCheck.stop()
         scrub.stop()
         paxos.shutDown()
@@ -185,6 +198,7 @@ package final class QuorumMember {
     private func change(to new: MemberState) {
         let wasInQuorum = isInQuorum
         state = new
+        clock.run(isInQuorum, at: environment.monotonicTime)
         notify(.stateChanged(wasInQuorum: wasInQuorum))
     }
 
@@ -197,6 +211,7 @@ package final class QuorumMember {
     func beginSync(isFull: Bool) {
         prober.cancelTimer()
         change(to: .synchronizing)
+        notify(.otherLeaderSeen)
         if isFull { notify(.fullSyncStarted) }
     }
 
@@ -211,8 +226,7 @@ package final class QuorumMember {
     func enter(_ outcome: ElectionOutcome) {
         let hasWon = outcome.leader == rank
         change(to: hasWon ? .leader : .peon)
-        quorumState.form(
-            outcome, at: environment.monotonicTime, leaderSince: hasWon ? environment.now : .zero)
+        quorumState.form(outcome, at: environment.monotonicTime)
     }
 
     /// Leaves the quorum, and drops all work in progress (`_reset`).
@@ -220,6 +234,7 @@ package final class QuorumMember {
         let hadQuorum = !quorum.isEmpty
         prober.endRound()
         quorumState.dissolve()
+        peers.stop()
         timeCheck.stop()
         scrub.stop()
         paxos.restart()
@@ -261,7 +276,10 @@ package final class QuorumMember {
         (monmap, addressesByRank) = (map, map.addressesByRank)
         encodedMonMap = CephEncoder.encode(map, level: map.level)
         featureRequirements.monmapChanged(to: map)
-        if addressesByRank != old.addressesByRank { elector.membersChanged(from: old) }
+        if addressesByRank != old.addressesByRank {
+            elector.membersChanged(from: old)
+            peers.ranksChanged()
+        }
         if map.monitors[name]?.crushLocation == requestedLocation.location { requestedLocation.isDue = false }
         notify(.monmapChanged(from: old))
     }

@@ -8,7 +8,8 @@ package final class TimeCheck {
     private unowned let member: QuorumMember
     /// The round counter, which is odd while replies are outstanding.
     package private(set) var round: UInt64 = 0
-    private(set) var roundStarted = Duration.zero
+    private var roundStarted = (wall: UTime.zero, monotonic: Duration.zero)
+    private var offsets = ClockOffsets()
     /// Clock skews in seconds, by rank; the leader's is 0. A peon holds the values that the leader last
     /// reported.
     package private(set) var skews: CephMap<Int32, Double> = [:]
@@ -35,8 +36,31 @@ package final class TimeCheck {
     /// Stops at the end of a quorum (`timecheck_finish`).
     func stop() {
         timer.cancel()
-        (round, roundStarted, roundsWithSkew) = (0, .zero, 0)
+        (round, offsets, roundsWithSkew) = (0, ClockOffsets(), 0)
         (skews, latencies, waiting) = ([:], [:], [:])
+    }
+
+    /// On the leader: the time of day according to the quorum; nil until a majority's clocks are known.
+    package var agreedTime: ClosedRange<UTime>? {
+        offsets.median(
+            own: environment.now, at: environment.monotonicTime, tolerance: member.tunables.clockDriftAllowed,
+            needed: min(member.monmap.majority, member.quorum.count))
+    }
+
+    /// Compares the clocks again if the leader's was stepped, or if too few peons have replied.
+    func tick() { if member.isLeader, wasStepped(since: roundStarted) || agreedTime == nil { startRound() } }
+
+    private func wasStepped(since start: (wall: UTime, monotonic: Duration)) -> Bool {
+        abs((environment.now.since(start.wall) - (environment.monotonicTime - start.monotonic)).inSeconds)
+            >= 0.5
+    }
+
+    /// The skews relative to a majority whose clocks agree, or else to the leader.
+    private var skewsFromMajority: CephMap<Int32, Double> {
+        let reference = ([0] + skews.values).first { one in
+            skews.count { !isSkewed($0.value - one) } >= member.monmap.majority
+        }
+        return skews.mapValues { $0 - (reference ?? 0) }
     }
 
     /// Whether a skew is above `mon_clock_drift_allowed` (`timecheck_has_skew`).
@@ -53,7 +77,7 @@ package final class TimeCheck {
     /// Adds `MON_CLOCK_SKEW` to the health checks if any monitor's clock is skewed.
     package func check(_ next: inout HealthCheckMap) {
         var (names, detail): ([String], [String]) = ([], [])
-        for (rank, skew) in skews {
+        for (rank, skew) in skewsFromMajority {
             guard let warning = warning(about: skew), let name = member.monmap.name(ofRank: Int(rank))
             else { continue }
             names.append("mon.\(name)")
@@ -85,7 +109,7 @@ package final class TimeCheck {
         // Abandon the previous round if some peons have not replied.
         if round % 2 == 1 { round += 1 }
         round += 1
-        roundStarted = environment.monotonicTime
+        roundStarted = (environment.now, environment.monotonicTime)
         waiting = [:]
         skews[Int32(clamping: member.rank)] = 0
         latencies[Int32(clamping: member.rank)] = 0
@@ -103,7 +127,6 @@ package final class TimeCheck {
 
     func handle(_ message: MTimeCheck2, from peer: Int) {
         guard message.epoch == UInt64(member.electionEpoch), member.isInQuorum else { return }
-        member.paxos.silence.heard(from: peer)
         switch message.op {
         case .ping where member.isPeon && peer == member.leader:
             member.send(
@@ -122,13 +145,14 @@ package final class TimeCheck {
         let (wall, monotonic) = (environment.now, environment.monotonicTime)
         // If this monitor's wall clock was stepped since the ping, the measurement is invalid.
         let elapsed = (monotonic - asked.monotonic).inSeconds
-        guard abs(wall.since(asked.wall).inSeconds - elapsed) < 0.5 else { return startRound() }
+        guard !wasStepped(since: asked) else { return startRound() }
         let rank = Int32(clamping: peer)
         latencies[rank] = latencies[rank].map { $0 * 0.8 + elapsed * 0.2 } ?? elapsed
         // Network delay is indistinguishable from skew, so only the part beyond the round trip counts.
         let difference = message.timestamp.since(wall).inSeconds
         let bound = max(abs(difference) - elapsed, 0)
         skews[rank] = difference < 0 && bound > 0 ? -bound : bound
+        offsets.note(bound > 0 ? message.timestamp : wall, of: peer, at: monotonic)
         if let warning = warning(about: bound) { member.clusterLog(.warn, "\(peer) \(warning)") }
         if waiting.isEmpty { finishRound() }
     }

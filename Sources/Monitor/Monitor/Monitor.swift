@@ -154,6 +154,7 @@ public final class Monitor {
     }
 
     private func scheduleTick() {
+        member.expectTick(after: tunables.tickInterval)
         tickTimer.start(after: tunables.tickInterval) { [self] in
             guard state != .shutdown else { return }
             tick()
@@ -164,8 +165,8 @@ public final class Monitor {
     private func tick() {
         member.tick()
         sessionTable.tick()
+        serviceSet.tickWhenActive()
         guard isInQuorum else { return }
-        serviceSet.tick()
         turns.begin(.step("the tick", of: "the monitor"))
         MonitorMetadataStore(monitor: self).proposeFingerprintIfMissing()
         chooseVersion()

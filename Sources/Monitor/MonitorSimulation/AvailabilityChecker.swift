@@ -22,6 +22,7 @@ final class AvailabilityChecker {
     /// The longest outage of each of those, in seconds.
     private(set) var outages: [String: Int64] = [:]
     private var writes = 0
+    private lazy var daemons = SimulatedDaemons(simulation)
 
     init(_ simulation: Simulation) { self.simulation = simulation }
 
@@ -43,15 +44,15 @@ final class AvailabilityChecker {
         for (name, time) in lastServed {
             outages[name] = max(outages[name] ?? 0, (now - time) / 1_000_000_000)
         }
-        for host in simulation.hosts
-        where max(host.pausedUntil, host.eventsHeldUntil, host.diskStalledUntil) <= now {
-            guard let process = host.process, process.monitor.isInQuorum else { continue }
-            read(at: process)
-            // The clients may all be waiting for monitors outside the quorum.
-            if simulation.plan.comparesAvailability, !simulation.haveFaultsEnded, process.monitor.isLeader {
-                write(at: process)
-            }
+        let members = simulation.hosts.filter {
+            max($0.pausedUntil, $0.eventsHeldUntil, $0.diskStalledUntil) <= now
         }
+        .compactMap(\.process).filter(\.monitor.isInQuorum)
+        for process in members { read(at: process) }
+        guard !lastServed.isEmpty, !simulation.haveFaultsEnded else { return }
+        daemons.poll(members)
+        // The clients may all be waiting for monitors outside the quorum.
+        for process in members where process.monitor.isLeader { write(at: process) }
     }
 
     private func read(at process: SimulatedProcess) {
@@ -69,11 +70,13 @@ final class AvailabilityChecker {
         }
     }
 
-    /// Waits for a lease as a request does.
-    private func finishRead(at process: SimulatedProcess) {
-        guard process.monitor.paxos.isReadable() else {
-            return process.monitor.paxos.waitForReadable { [weak self, unowned process] reason in
-                if reason == .ready { self?.finishRead(at: process) }
+    /// Waits as a request does.
+    private func finishRead(at process: SimulatedProcess, with old: ReadTicket? = nil) {
+        let barrier = process.monitor.paxos.reads
+        let ticket = barrier.ticket(renewing: old)
+        guard let ticket, barrier.admits(ticket) else {
+            return barrier.wait(for: ticket) { [weak self, unowned process] reason in
+                if reason == .ready { self?.finishRead(at: process, with: ticket) }
             }
         }
         reads[process.serial] = nil

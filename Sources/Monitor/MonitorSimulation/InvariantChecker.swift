@@ -21,6 +21,8 @@ public enum Invariant: String, Sendable {
     case progress = "writes resume after all faults end"
     case readsServed = "every quorum member answers reads"
     case neverWorse = "failover and self-repair cause no outage"
+    case steadyQuorum = "a steady fault leads to a steady quorum"
+    case daemonsReplaced = "a dead daemon is dropped within its grace"
     case stability = "no monitor aborts"
     case monitorInvariants = "a monitor's own invariants hold"
     case siteLost = "writes continue after a site fails"
@@ -202,6 +204,8 @@ final class InvariantChecker {
     }
 
     // MARK: States and messages
+
+    var electionCount: Int { leaders.count }
 
     func checkState(at process: SimulatedProcess) {
         let monitor: Monitor = process.monitor

@@ -55,11 +55,17 @@ final class Network {
 
     /// Cuts a host off with a firewall that resets connections, so that its monitor looks dead.
     func reject(_ host: SimulatedHost) {
-        rejecting.insert(host.index)
         for other in simulation.hosts where other !== host {
             block(host.index, other.index)
             block(other.index, host.index)
-            guard let process = other.process else { continue }
+        }
+        refuseConnections(to: host)
+    }
+
+    /// Resets the peers' connections to a host, and refuses new ones.
+    func refuseConnections(to host: SimulatedHost) {
+        rejecting.insert(host.index)
+        for process in simulation.hosts.compactMap(\.process) where process.host !== host {
             process.wake(at: simulation.now + 1000) { process.monitor.peerReset(host.addresses) }
         }
     }

@@ -2,6 +2,9 @@ extension PlannedFault {
     /// For `slowSyncs`: the factor by which a sync of 0.2 ms is slowed down, to between 0.1 and 2 s.
     var syncSlowness: Int64 { amount % 9500 + 500 }
 
+    /// For `stalls`: the nanoseconds of each stall, which take three tenths of the time.
+    var stall: Int64 { (amount % 5000 + 1000) * 1_000_000 }
+
     /// For `latency`: the one-way delay in nanoseconds.
     var latency: Int64 { (amount % 400 + 1) * 1_000_000 }
 
@@ -28,6 +31,10 @@ extension PlannedFault {
         case .latentCorruption: "a block that \(one) does not need is corrupt"
         case .reject: "a firewall rejects the peers of \(one) \(long)"
         case .latency: "messages take \(Self.seconds(latency)) longer with \(sides(names)), \(long)"
+        case .stalls: "\(one) keeps hanging for \(Self.seconds(stall)), \(long)"
+        case .freeze: "\(one) and its clocks are frozen \(long)"
+        case .wrongClock: "the clock of \(one) is a day \(amount % 2 == 0 ? "ahead" : "behind") \(long)"
+        case .rejectInbound: "a firewall rejects new connections to \(one) \(long)"
         case .restart: "\(one) is stopped \(long)"
         case .diskFull: "the disk of \(one) is full \(long)"
         case .wipe: "\(one) loses its disk"

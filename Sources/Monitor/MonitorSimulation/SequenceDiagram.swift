@@ -71,7 +71,7 @@ struct SequenceDiagram {
         case let message as MMonElection: "\(message.op) e\(message.epoch)"
         case let message as MMonProbe: message.op == .probe ? "probe" : "probe \(message.op)"
         case let message as MMonSync: "sync \(message.op)"
-        case let message as MTimeCheck2: "time check \(message.op)"
+        case let message as MTimeCheck2: message.peerMessageName ?? "time check \(message.op)"
         case let message as MMonPaxos: paxosLabel(message)
         case is MForward: "forward"
         case is MRoute: "route"

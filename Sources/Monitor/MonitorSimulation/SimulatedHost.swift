@@ -36,6 +36,9 @@ final class SimulatedHost {
     var keptStore: SimulatedDisk.Copy?
     var savedMonMap: MonMap?
     var pausedUntil: Int64 = 0
+    /// Since when the host's clocks are frozen.
+    var frozenSince: Int64?
+    private var frozenTime: Int64 = 0
     /// When the events that a pause has held back are due. They stay there if the pause is cut short.
     var eventsHeldUntil: Int64 = 0
     /// The monitor program that is installed on the host.
@@ -49,6 +52,11 @@ final class SimulatedHost {
         name = String(letters[letters.index(letters.startIndex, offsetBy: index)])
         addresses = Self.addresses(of: "10.0.0.\(index + 1)")
     }
+
+    /// The time for which the host's clocks have run.
+    func uptime(at now: Int64) -> Int64 { (frozenSince ?? now) - frozenTime }
+
+    func thaw(at now: Int64) { frozenTime += now - (frozenSince.take() ?? now) }
 
     /// Gives the host another address while its monitor is down.
     func move(to address: String) { addresses = Self.addresses(of: address) }

@@ -37,12 +37,13 @@ final class SimulatedProcess: Environment {
         random = SeededRandom(seed: simulation.seed &* 1_000_003 &+ UInt64(serial))
         // As in the daemon, the clock starts with the process. Some clocks get an extra offset, to expose
         // code that compares the monotonic times of two processes.
-        clockOrigin = simulation.now - (serial % 3 == 1 ? Int64(serial) * 1_000_000_007 : 0)
+        clockOrigin = host.uptime(at: simulation.now) - (serial % 3 == 1 ? Int64(serial) * 1_000_000_007 : 0)
     }
 
     func boot() throws {
         monitor = Monitor(
             name: host.name, monmap: try MonMap.stored(in: host.disk), environment: self,
+            options: SimulatedDaemons.options,
             moreServices: { [RegisterService(context: $0, name: RegisterService.prefix)] })
         monitor.member.program = host.program
         monitor.tunables = simulation.plan.tunables
@@ -58,29 +59,32 @@ final class SimulatedProcess: Environment {
 
     // MARK: Clocks
 
+    private var uptime: Int64 { host.uptime(at: simulation.now) }
+
     var now: UTime {
-        UTime(nanosecondCount: 1_700_000_000_000_000_000 + simulation.now + host.clockError)
+        UTime(nanosecondCount: 1_700_000_000_000_000_000 + uptime + host.clockError)
     }
     var monotonicTime: Duration {
         // Objects of a dead monitor may read the clock while they are deinitialized, after the simulation is
         // gone.
         guard isAlive else { return .zero }
-        return .nanoseconds(simulation.now - clockOrigin)
+        return .nanoseconds(uptime - clockOrigin)
     }
 
     func schedule(after delay: Duration, _ action: @escaping () -> Void) -> TimerID {
         nextTimer += 1
         let id = nextTimer
         timers[id] = action
-        fire(id, at: simulation.now + delay.nanosecondCount)
+        fire(id, at: uptime + delay.nanosecondCount)
         return TimerID(id)
     }
 
     private func fire(_ id: UInt64, at time: Int64) {
-        simulation.schedule(at: time) { [self] in
+        simulation.schedule(at: simulation.now + time - uptime) { [self] in
             // Most timers have been cancelled by then.
             guard timers[id] != nil else { return }
-            run { [self] in timers.removeValue(forKey: id)?() }
+            run { [self] in if uptime < time { fire(id, at: time) } else { timers.removeValue(forKey: id)?() }
+            }
         }
     }
 

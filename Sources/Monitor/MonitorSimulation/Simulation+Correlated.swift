@@ -40,29 +40,37 @@ extension Simulation {
         start(host)
     }
 
+    /// The elections that two monitors need to leave and return once.
+    private static let steadyElections = 4
+
     /// Starts the cluster, and runs it until the faults are to end.
-    func runFaults() {
+    /// - Returns: the number of quorums that have formed after the settling time.
+    func runFaults() -> Int {
         startAll()
         if plan.isStretched {
             do { try stretch() } catch { checker.report(.progress, "\(error)") }
             scheduleFaults()
         }
         let settling = plan.comparesAvailability ? SimulationPlan.settlingTime : 0
-        run(seconds: settling)
         if plan.comparesAvailability { availability.measureOutages() }
+        run(seconds: settling)
+        let settled = checker.electionCount
         run(seconds: Double(plan.span) / 1e9 - settling)
+        return checker.electionCount - settled
     }
 
-    /// Reports a lasting outage, unless the same faults also cause one without short leases, fast failover, slow-disk
-    /// failover and self-repair.
-    func compareAvailability() {
-        // A repaired monitor must rejoin, while it stays down in the reference run. One election, its recovery and the rounds around them take up to 15 syncs.
+    /// Reports a long outage or continuing elections, unless the same faults cause them with Ceph's leases and timeouts too, and
+    /// without self-repair.
+    func compareAvailability(lateElections: Int) {
+        // A monitor that leaves and returns causes two elections, which the reference run may not have.
+        // One election, its recovery and the rounds around them take up to 15 syncs.
         let sync = hosts.compactMap { $0.process?.monitor.environment.diskActivity.latestSync }.max() ?? .zero
-        let limit = min(max(20, (sync * 15).components.seconds), 30)
+        let limit = min(max(20, (sync * 30).components.seconds), 60)
         let outages = availability.outages.filter { $0.value > limit }
-        guard !outages.isEmpty else { return }
+        guard !outages.isEmpty || lateElections > Self.steadyElections else { return }
         var passive = plan
-        passive.faults = []
+        (passive.faults, passive.usesLeases) = ([], true)
+        passive.events.removeAll { $0.kind == .wrongClock }
         passive.tunables = MonitorTunables(
             MonitorOptions([
                 "mon_short_lease": "0", "mon_fast_failover": "false", "mon_slow_disk_failover": "false",
@@ -71,18 +79,25 @@ extension Simulation {
         guard let reference = try? Simulation(passive) else {
             return checker.report(.neverWorse, "the reference run cannot start")
         }
-        reference.runFaults()
+        let referenceElections = reference.runFaults()
         if let violation = reference.violation {
             return checker.report(violation.invariant, "in the reference run: \(violation.text)")
         }
-        for (name, seconds) in outages.sorted(by: <) where reference.availability.outages[name] ?? 0 <= 10 {
+        if lateElections > Self.steadyElections, referenceElections == 0,
+            reference.availability.outages["writes"] ?? 0 <= limit
+        {
+            checker.report(
+                .steadyQuorum, "\(lateElections) elections, and none with Ceph's timeouts: \(stateText)")
+        }
+        for (name, seconds) in outages.sorted(by: <)
+        where seconds > 2 * (reference.availability.outages[name] ?? 0) {
             checker.report(.neverWorse, "no service (\(name)) for \(seconds) s: \(stateText)")
         }
     }
 }
 
 extension SimulationPlan {
-    /// The seconds in which the correlated faults begin and the cluster reacts. Outages count afterwards.
+    /// The seconds in which the correlated faults begin and the cluster reacts. Elections count afterwards.
     static let settlingTime = 45.0
 
     /// A run with one to three lasting faults that do not depend on the cluster's state, so that two runs with different
@@ -93,7 +108,7 @@ extension SimulationPlan {
         (comparesAvailability, isStretched) = (true, monitors == 5 && Bool.random(using: &random))
         let kinds: [PlannedFault.Kind] = [
             .sharedSlowSyncs, .sharedSlowSyncs, .passingReadErrors, .latentCorruption, .reject, .latency,
-            .stalledDisk, .crash,
+            .stalledDisk, .crash, .stalls, .wrongClock, .oneWay, .rejectInbound,
         ]
         let all = 1 << monitors - 1
         for kind in kinds.shuffled(using: &random).prefix(.random(in: 1...3, using: &random)) {

@@ -37,6 +37,7 @@ extension Simulation {
         case .stalledDisk: host.diskStalledUntil = max(host.diskStalledUntil, now + fault.span)
         case .sharedSlowSyncs, .passingReadErrors, .latentCorruption, .reject, .latency:
             injectCorrelated(fault)
+        case .stalls, .freeze, .wrongClock, .rejectInbound: injectMisleading(fault, on: host)
         case .restart:
             stop(host)
             later(fault.span) { $0.start(host) }
@@ -213,6 +214,7 @@ extension Simulation {
             endReadErrors(on: host)
             if let process = host.process, host.corruption != nil { process.noticeCorruption() }
             host.pausedUntil = min(host.pausedUntil, now)
+            host.thaw(at: now)
             start(host)
         }
     }

@@ -8,6 +8,9 @@ import SeededRandom
 extension Simulation {
     /// In a run with upgrades, starts some hosts with the ceph-mon of one release.
     func chooseFirstPrograms() {
+        for host in hosts where plan.usesLeases {
+            host.program = MonitorProgram(newest: .pacific, isCephMon: true)
+        }
         guard plan.events.contains(where: { $0.kind == .upgrade }) else { return }
         var random = SeededRandom(seed: seed &+ 4242)
         let release = [CephRelease.pacific, .quincy, .reef].randomElement(using: &random) ?? .pacific

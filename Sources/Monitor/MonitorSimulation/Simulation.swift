@@ -119,8 +119,8 @@ public final class Simulation {
 
     /// Runs the whole plan: the faults, then a quiet period, then the final checks.
     public func runPlan() -> Violation? {
-        runFaults()
-        if plan.comparesAvailability, violation == nil { compareAvailability() }
+        let elections = runFaults()
+        if plan.comparesAvailability, violation == nil { compareAvailability(lateElections: elections) }
         return violation ?? finishAndCheck()
     }
 

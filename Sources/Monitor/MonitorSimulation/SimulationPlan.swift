@@ -46,6 +46,14 @@ public struct PlannedFault: Sendable, CustomStringConvertible {
         case latency
         /// A monitor is stopped cleanly, and started again.
         case restart
+        /// A monitor hangs for up to six seconds, again and again.
+        case stalls
+        /// A virtual machine is paused: its clocks are frozen, and packets to it are lost.
+        case freeze
+        /// A wall clock is a day ahead or behind.
+        case wrongClock = "wrong-clock"
+        /// A firewall refuses new connections to a monitor, whose own connections work.
+        case rejectInbound = "reject-inbound"
     }
 
     public var kind: Kind
@@ -94,6 +102,8 @@ public struct SimulationPlan {
     /// effect.
     public var enforcesMonitorInvariants = true
 
+    /// Whether all monitors present themselves as ceph-mon, and so use Ceph's leases.
+    public var usesLeases = false
     /// Whether the five monitors are made a stretch cluster before the faults begin.
     public internal(set) var isStretched = false
     /// Whether the run must serve wherever a run without failover and self-repair does.
@@ -134,6 +144,8 @@ public struct SimulationPlan {
 
     /// Adds upgrades on top of the other faults.
     private mutating func addUpgrades() {
+        // Ceph's leases need clocks that run and agree.
+        events.removeAll { [.clock, .freeze, .wrongClock].contains($0.kind) }
         var random = SeededRandom(seed: seed &* 6997 &+ 5)
         var time = Int64.random(in: 2_000_000_000...10_000_000_000, using: &random)
         while time < span {

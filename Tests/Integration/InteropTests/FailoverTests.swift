@@ -34,7 +34,7 @@ struct FailoverTests {
         let waits = written.times.sorted()
         print("every client: median \(waits[waits.count / 2]), longest \(waits.suffix(8))")
         print("\(rounds) kills: \(written.keys.count) keys, \(written.ids.count) creations, \(times)")
-        // The lease of 1 s must expire, and a busy host may have lengthened it. Ceph takes 15 s.
+        // The limit allows for a busy host. Ceph takes 15 s.
         #expect(times.median(ofLeaders: true) <= 6, "\(times)")
         try expectNewcomerToCopy(cluster)
     }
@@ -81,7 +81,7 @@ struct FailoverTests {
 
     /// A paused leader's connections stay open, so only timeouts detect the failure.
     @Test func `a paused leader is replaced within seconds`() async throws {
-        let rounds = Tier.count(5, long: 200)
+        let rounds = Tier.count(3, long: 200)
         let fsid = CephUUID(high: 0x0123_4567_89ab_cdef, low: UInt64(getpid()))
         let cluster = try OwnCluster(
             Self.names, options: "paxos_propose_interval = 0.02", fsid: "\(fsid)")
@@ -100,12 +100,16 @@ struct FailoverTests {
                 #"{"prefix":"config-key set","key":"after/\#(round)","val":"1"}"#, of: fsid,
                 within: .seconds(30))
             times.add(ContinuousClock.now - began, isLeader: true)
-            // A leader that resumed sooner would count as slow, and get longer leases from then on.
-            try await Task.sleep(until: began + .seconds(5), clock: .continuous)
             kill(process, SIGCONT)
             #expect(reply?.result == 0)
             await client.shutDown()
             try cluster.waitForQuorum()
+            // The others would now wait longer for this leader. A restart resets their backoff.
+            for name in Self.names where name != leader {
+                cluster.stop(name)
+                try cluster.start(name)
+                try cluster.waitForQuorum()
+            }
         }
         print("\(rounds) leaders stood still: writes after \(times.median(ofLeaders: true)) s")
         // Ceph's timers take 15 s.

@@ -43,7 +43,10 @@ struct SelfRepairTests {
     }
 
     private func corruptTables(of name: String, _ cluster: OwnCluster) throws {
-        let tables = try files(of: name, cluster, endingIn: ".ldb", ".sst")
+        try flipBits(in: files(of: name, cluster, endingIn: ".ldb", ".sst"))
+    }
+
+    private func flipBits(in tables: [String]) throws {
         try #require(!tables.isEmpty)
         // A running monitor may have an intact copy of any one block in its cache, and then never reads the corrupt one.
         for table in tables {
@@ -51,6 +54,15 @@ struct SelfRepairTests {
                 try FileCorruption(.flippedBit, of: table, at: offset).apply()
             }
         }
+    }
+
+    /// A monitor with a bad table joins the quorum first, and replaces its store when it has a permit.
+    private func waitForIntactStore(of name: String, _ cluster: OwnCluster) throws {
+        try waitUntil("mon.\(name) has an intact store: \(cluster.log(name).suffix(2000))", every: 0.5) {
+            try Program.run(Program.built("monstore-tool"), [cluster.dataDirectory(name), "list-crc"]).status
+                == 0
+        }
+        try cluster.waitForQuorum()
     }
 
     /// - Returns: true if all of `victims` wait for a self-repair; false if all monitors have formed a quorum.
@@ -89,6 +101,7 @@ struct SelfRepairTests {
             try cluster.start(victim)
             let seconds = try? cluster.waitForQuorum(limit: 30)
             slowest = max(slowest, try #require(seconds, "\(context): \(cluster.log(victim).suffix(2000))"))
+            try waitForIntactStore(of: victim, cluster)
             try await ledger.verify(via: victim, of: cluster, context)
             for path in try cluster.corruptStores(victim) {
                 repairs += 1
@@ -133,7 +146,7 @@ struct SelfRepairTests {
                 }
             }
             for name in ["a", "b"] where needsOperator { try cluster.start(name) }
-            try cluster.waitForQuorum()
+            for name in ["a", "b"] { try waitForIntactStore(of: name, cluster) }
             try await ledger.verify(via: "c", of: cluster, context)
         }
     }
@@ -244,13 +257,12 @@ struct SelfRepairTests {
     @Test func `two monitors whose read errors pass return without a copy`() async throws {
         let (cluster, ledger) = try await makeCluster(engine: "rocksdb")
         for name in ["b", "c"] { cluster.stop(name) }
-        for name in ["b", "c"] {
-            try corruptTables(of: name, cluster)
-            try cluster.start(name)
-        }
+        let tables = try ["b", "c"].flatMap { try files(of: $0, cluster, endingIn: ".sst") }
+        try flipBits(in: tables)
+        for name in ["b", "c"] { try cluster.start(name) }
         try #require(try waitForQuorum(of: cluster, orRepairsOf: ["b", "c"]))
         // Flipping the same bits again restores the tables.
-        for name in ["b", "c"] { try corruptTables(of: name, cluster) }
+        try flipBits(in: tables)
         try cluster.waitForQuorum()
         try await ledger.verify(via: "c", of: cluster, "after the read errors")
         #expect(["b", "c"].contains { cluster.log($0).contains("the store is readable again") })
@@ -265,7 +277,7 @@ struct SelfRepairTests {
         cluster.stop("c")
         try corruptTables(of: "c", cluster)
         try cluster.start("c")
-        try cluster.waitForQuorum()
+        try waitForIntactStore(of: "c", cluster)
         #expect(try cluster.corruptStores("c").count == 1)
         try await ledger.verify(via: "c", of: cluster, "after the rotation")
     }

@@ -4,7 +4,7 @@ import Testing
 
 @testable import MonitorSimulation
 
-/// Elections with the `connectivity` strategy, which short leases start before the scores reflect a fault.
+/// Elections with the `connectivity` strategy, which missed heartbeats start before the scores reflect a fault.
 @Suite(.tier(.ceph)) struct ConnectivityTests {
     /// Starts five monitors, and cuts the links between the two groups at a moment that depends on the seed.
     private func cluster(seed: UInt64, cutting one: [Int], from other: [Int]) throws -> Simulation {

@@ -17,9 +17,8 @@ import Testing
         case .skipAcceptedValue, .commitWithMinority, .acknowledgeUnsynced: ([.crash], [.nothingLost])
         case .forgetUncommitted, .dropPendingVersion: ([], [.oneValue])
         case .reuseProposalNumber, .electOnEvenEpoch: ([.crash], [.monotonicCounters])
-        case .readWithoutLease: ([.oneWay, .pause], [.linearizable])
-        case .forgetPromise: ([], [.linearizable])
-        case .trustRefusal: ([.reject], [.linearizable])
+        case .readWithoutLease: ([.freeze], [.linearizable])
+        case .forgetPromise, .trustRefusal: ([.reject], [.linearizable])
         case .starveLeases: ([], [.readsServed])
         case .leaveWithoutPermit: ([], [.neverWorse])
         case .readWhileWriting: ([], [.leadersStore])
@@ -41,17 +40,16 @@ import Testing
         for seed in seeds {
             var plan = SimulationPlan(
                 seed: seed, monitors: 3, seconds: 40, kinds: Self.plan(for: bug).kinds)
-            if bug == .forgetPromise { plan.callElectionsWithoutLeader() }
             if bug == .readWhileWriting { plan.slowLeadersDisk() }
             if [.forgetUncommitted, .dropPendingVersion].contains(bug) { plan.cutOffCommit() }
             if bug == .resumeHalfSync { plan.cutCopyShort(atWrite: Int(seed)) }
             if bug == .copyFromAnyPeer { plan.corruptLastHolder() }
             if bug == .trustOwnGlobalIDs { plan.forgetRangeOfGlobalIDs() }
-            if bug == .starveLeases {
-                plan = SimulationPlan(correlatedSeed: seed + 6, monitors: 3, clients: 8)
-            }
             if bug == .leaveWithoutPermit { plan = .slowSite(seed: seed) }
             plan.faults = [bug]
+            plan.usesLeases = [
+                .forgetPromise, .trustRefusal, .starveLeases, .commitUnderOldLease, .keepLeaseWhenAccepting,
+            ].contains(bug)
             plan.enforcesMonitorInvariants = enforcingInvariants
             if [.trimPastSync, .resumeHalfSync, .trimNewest].contains(bug) {
                 (plan.tunables.paxosMin, plan.tunables.paxosTrimMin) = (5, 2)
@@ -195,18 +193,4 @@ extension SimulationPlan {
                 kind: .partition, time: 4_000_000_000, span: span / 2, host: 0, other: 1, amount: 1))
     }
 
-    /// The leader is cut off, and the others elect before its lease is over, because one of them starts again.
-    fileprivate mutating func callElectionsWithoutLeader() {
-        (clients, thinkTime) = (8, 30_000_000)
-        let milliseconds: Int64 = 1_000_000
-        for time in stride(from: 8000 * milliseconds, to: span, by: Int(8000 * milliseconds)) {
-            events.append(
-                PlannedFault(
-                    kind: .partition, time: time, span: 3000 * milliseconds, host: 0, other: 1, amount: 0))
-            events.append(
-                PlannedFault(
-                    kind: .crash, time: time + 50 * milliseconds, span: 5 * milliseconds, host: 2, other: 0,
-                    amount: 0))
-        }
-    }
 }

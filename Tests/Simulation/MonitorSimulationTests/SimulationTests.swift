@@ -67,7 +67,7 @@ import Testing
         }
     }
 
-    @Test func `peons acknowledge a lease in each heartbeat, and not after each commit`() throws {
+    @Test func `peons acknowledge no lease after each commit`() throws {
         var plan = SimulationPlan(seed: 1, monitors: 3, seconds: 3)
         plan.thinkTime = 20_000_000
         let simulation = try Simulation(plan)
@@ -76,8 +76,7 @@ import Testing
         let lines = simulation.traceLines(in: 1...2)
         let commits = lines.count { $0.contains("paxos(commit") }
         let acknowledgements = lines.count { $0.contains("paxos(lease_ack") }
-        // Two peons, and four heartbeats per second.
-        #expect(commits > 40 && (6...12).contains(acknowledgements), "\(commits), \(acknowledgements)")
+        #expect(commits > 40 && acknowledgements <= 2, "\(commits), \(acknowledgements)")
     }
 
     @Test func `no client waits long while the leader commits continuously`() throws {

@@ -18,7 +18,7 @@ struct RecordedExchangeTests {
         let keyring = try KeyRing(bytes: Self.file("keyring"))
         keys = KeyServer(data: try storedKeys("auth/exchange/values/auth"), keyring: keyring)
         let osd = try #require(keys.data.rotatingSecrets[EntityType.osd.rawValue])
-        now = try #require(osd.previous).key.created
+        now = UTime(seconds: try #require(osd.previous).key.created.seconds + 2)
         key = try #require(keys.secret(of: admin))
     }
 

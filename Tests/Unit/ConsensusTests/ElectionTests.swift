@@ -21,12 +21,12 @@ import Testing
     }
 
     @Test func `nothing is committed while a leader behind a firewall may still serve reads`() throws {
-        let network = try TestNetwork()
+        let network = try TestNetwork(cephMon: 2)
         network.reject(0)
         network.run(0.2)
         try #require(network[1].member.isLeader && network.readable[0])
         network[1].propose("two")
-        for _ in 0..<130 {
+        for _ in 0..<530 {
             network.run(0.01)
             #expect(!network.readable[0] || !network.values.contains("two"))
         }
@@ -48,8 +48,8 @@ import Testing
     @Test func `a resignation that arrives after its sender has returned ends no lease`() {
         var promise = LeasePromise()
         promise.join(["a", "b"], epoch: 6)
-        promise.extend(by: .seconds(1), at: .zero, monLease: .seconds(5))
-        promise.release("a", lastQuorum: 4)
+        promise.extend(until: .seconds(1))
+        _ = promise.release("a", lastQuorum: 4)
         #expect(promise.remaining(for: "a", at: .zero, monLease: .seconds(5)) == .seconds(1))
     }
 
@@ -60,5 +60,14 @@ import Testing
         network.run(10)
         #expect(network.members.map(\.member.leader) == [0, 0, 0, 0, 0])
         #expect(network[0].member.electionEpoch < 30)
+    }
+
+    @Test func `a ceph-mon leader behind a firewall is replaced only after Ceph's timeouts`() throws {
+        let network = try TestNetwork(cephMon: 0)
+        network.reject(0)
+        network.run(14)
+        #expect(!network[1].member.isLeader)
+        network.run(4)
+        #expect(network[1].member.isLeader)
     }
 }

@@ -2,12 +2,13 @@ import Testing
 
 @testable import Consensus
 
-/// Paxos with Ceph's timers. Each test starts with rank 0 as the leader.
+/// Paxos with Ceph's leases and timers. Each test starts with rank 0 as the leader.
 @Suite struct PaxosTests {
     private let network: TestNetwork
 
     init() throws {
-        network = try TestNetwork(options: ["mon_short_lease": "0", "mon_lease_ack_timeout_factor": "3"])
+        network = try TestNetwork(
+            options: ["mon_short_lease": "0", "mon_lease_ack_timeout_factor": "3"], cephMon: 2)
     }
 
     @Test func `a proposal is committed on every member, and its finisher runs once`() {

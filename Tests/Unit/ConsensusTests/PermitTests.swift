@@ -6,7 +6,7 @@ import Testing
     /// Lets the ranks ask at the same moment, and returns those that get a permit.
     private func holders(among ranks: [Int], of network: TestNetwork) -> [Int] {
         var holders: [Int] = []
-        for rank in ranks { network[rank].member.permits.request(.slowDiskRequest) { holders.append(rank) } }
+        for rank in ranks { network[rank].member.permits.request(.slowDisk) { holders.append(rank) } }
         network.run(0.1)
         return holders
     }

@@ -23,6 +23,9 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
     var repairObstacle: String?
     /// How long each write takes.
     var writeTime = Duration.zero
+    /// If set, only syncs of data take time, and the member can measure them.
+    var dataSyncTime: Duration?
+    private(set) var diskActivity = DiskActivity()
 
     init(_ index: Int, of network: TestNetwork) { (self.index, self.network) = (index, network) }
 
@@ -39,6 +42,13 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
         transaction.put("test", "key", ByteBuffer(string: text))
         paxos.queue(transaction, finisher: finisher)
         paxos.triggerPropose()
+    }
+
+    /// Calls `serve` when a read that arrives now may be answered.
+    func read(with old: ReadTicket? = nil, _ serve: @escaping () -> Void) {
+        let ticket = paxos.reads.ticket(renewing: old)
+        if let ticket, paxos.reads.admits(ticket) { return serve() }
+        paxos.reads.wait(for: ticket) { [unowned self] _ in read(with: ticket, serve) }
     }
 
     // MARK: Delegate
@@ -80,7 +90,11 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
     func shutDown(_ reason: String) { Issue.record("member \(index) failed: \(reason)") }
 
     func submit(_ transaction: StoreTransaction, sync: Bool, completion: @escaping (StoreError?) -> Void) {
-        network.schedule(after: writeTime) { [memory] in
+        let time = dataSyncTime.map { sync && !transaction.isEmpty ? $0 : .zero }
+        network.schedule(after: time ?? writeTime) { [unowned self] in
+            if sync, let time {
+                (diskActivity.syncCount, diskActivity.latestSync) = (diskActivity.syncCount + 1, time)
+            }
             #expect(throws: Never.self) { try memory.apply(transaction) }
             completion(nil)
         }

@@ -17,11 +17,17 @@ final class TestNetwork {
     var isolated: Set<Int> = []
     var sites: [Set<Int>] = []
     /// Connections to these ranks are refused.
-    private(set) var rejected: Set<Int> = []
+    var rejected: Set<Int> = []
+    /// The time that messages from and to a rank take.
+    var latency: [Int: Duration] = [:]
     private var events: [(id: UInt64, due: Duration, action: () -> Void)] = []
     private var lastEvent: UInt64 = 0
 
-    init(count: Int = 3, options: [String: String] = [:], _ edit: (inout MonMap) -> Void = { _ in }) throws {
+    /// - Parameter cephMon: the rank that presents itself as ceph-mon, so that the quorum uses Ceph's leases.
+    init(
+        count: Int = 3, options: [String: String] = [:], cephMon: Int? = nil,
+        _ edit: (inout MonMap) -> Void = { _ in }
+    ) throws {
         self.options = options
         for (index, name) in "abcde".prefix(count).enumerated() {
             monmap.add(
@@ -32,6 +38,7 @@ final class TestNetwork {
         monmap.epoch = 1
         edit(&monmap)
         members = (0..<count).map { TestMember($0, of: self) }
+        if let cephMon { members[cephMon].member.program.isCephMon = true }
         for member in members { try member.start() }
         run(10)
         members.first { $0.member.isLeader }?.propose("one")
@@ -80,6 +87,8 @@ final class TestNetwork {
         let peer = MonitorPeer(
             connection: ConnectionID(UInt64(sender)), number: sender,
             addresses: member.addressesByRank[sender], features: .own)
-        schedule(after: .milliseconds(1)) { member.turn { _ = member.receive(body, from: peer) } }
+        schedule(after: latency[sender] ?? latency[rank] ?? .milliseconds(1)) {
+            member.turn { _ = member.receive(body, from: peer) }
+        }
     }
 }

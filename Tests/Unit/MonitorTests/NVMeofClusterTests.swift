@@ -90,7 +90,7 @@ import Testing
     @Test func `a tick that waits for the osdmap runs as soon as the osdmap is writeable`() throws {
         try pass(30, [a, b])
         let gatewayID = NVMeofService.GatewayID(group: PlayedGateway.key, name: "a")
-        service.leaderStates[gatewayID]?.lastBeacon = environment.monotonicTime - .seconds(100)
+        service.leaderStates[gatewayID]?.lastBeacon = monitor.quorumTime - .seconds(100)
         try monitor.tickDuringOSDMapProposal()
         #expect(service.pending.groups[PlayedGateway.key]?.gateways["a"]?.availability == .unavailable)
     }

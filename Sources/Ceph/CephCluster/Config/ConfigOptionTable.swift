@@ -73,15 +73,15 @@ public final class ConfigOptionTable: Sendable {
         mon_fast_failover bool advanced !runtime @mon =true
          call an election immediately when a lost monitor's host refuses connections
           The monitor's process is probably gone. Because a firewall can refuse connections too, the new \
-        leader still waits for the old lease to expire.
+        leader still waits for the leases of a quorum with ceph-mon to expire.
         mon_short_lease float advanced !runtime @mon &mon_lease <0 =1
-         lease duration in seconds when every quorum member runs swift-ceph-mon
-          A member that is silent for this long is dropped from the quorum. If it returns soon, the duration \
-        doubles for a few minutes, up to mon_lease. 0 always uses Ceph's timeouts.
+         heartbeat timeout in seconds when every quorum member runs swift-ceph-mon
+          A member that is silent for this long is dropped from the quorum. If it returns soon, its timeout \
+        grows for a while, up to Ceph's. 0 always uses Ceph's timeouts.
         mon_slow_disk_failover bool advanced !runtime @mon &mon_short_lease =true
          leave the quorum while this monitor's disk is stalled or far slower than those of a majority
           Every commit waits for all quorum members. A monitor that has left sends its clients elsewhere, and \
-        returns when its disk has recovered or the others need it for a majority. Requires short leases.
+        returns when its disk has recovered or the others need it for a majority. Requires mon_short_lease.
         mon_old_address_grace secs advanced !runtime @mon =0
          how long a moved monitor keeps listening on its old address after the last connection to it
           Clients and daemons use the old addresses until their ceph.conf is updated; 'ceph health detail' \

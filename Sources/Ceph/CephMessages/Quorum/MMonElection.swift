@@ -31,18 +31,13 @@ public struct MMonElection: CephMessage, Equatable {
     public var epoch: UInt32
     /// The sender's monmap, encoded with all features.
     public var monMap: ByteBuffer
-    /// In ``Op/victory``: the ranks of the quorum. In a vote of swift-ceph-mon: the ranks to which it has promised no lease.
+    /// In ``Op/victory``: the ranks of the quorum.
     public var quorum: CephSet<Int32>
     /// The sender's feature bits or, in ``Op/victory``, the bits that all quorum members have.
     public var quorumFeatures: UInt64
-    /// The short-lease level. In ``Op/ack`` it is one plus the number of times the sender has doubled its
-    /// short lease length, or 0 if the sender does not support short leases. In ``Op/victory`` it is the
-    /// largest value of all voters, or 0 if short leases are off. Ceph writes 0 here and in ``leaseLeft``,
-    /// and reads neither.
-    public var shortLeaseLevel: UInt64
-    /// In ``Op/ack``: the nanoseconds for which leases that depend on the sender's acknowledgments may still
-    /// be valid.
-    public var leaseLeft: UInt64
+    /// Ceph writes 0 here and in ``defunctTwo``, and reads neither.
+    public var defunctOne: UInt64
+    public var defunctTwo: UInt64
     /// In ``Op/nak``: the encoded features that the leader requires. In ``Op/victory``: the leader's commands. In
     /// ``Op/propose``, with the connectivity strategy: the candidate's scores at the start of the election.
     public var sharing: ByteBuffer
@@ -57,8 +52,8 @@ public struct MMonElection: CephMessage, Equatable {
 
     public init(
         fsid: CephUUID = .zero, op: Op = .propose, epoch: UInt32 = 0, monMap: ByteBuffer = ByteBuffer(),
-        quorum: CephSet<Int32> = [], quorumFeatures: UInt64 = 0, shortLeaseLevel: UInt64 = 0,
-        leaseLeft: UInt64 = 0,
+        quorum: CephSet<Int32> = [], quorumFeatures: UInt64 = 0, defunctOne: UInt64 = 0,
+        defunctTwo: UInt64 = 0,
         sharing: ByteBuffer = ByteBuffer(), monFeatures: MonFeatures = [],
         metadata: CephMap<String, String> = [:],
         monRelease: CephRelease = .unknown, scoring: ByteBuffer = ByteBuffer(),
@@ -70,8 +65,8 @@ public struct MMonElection: CephMessage, Equatable {
         self.monMap = monMap
         self.quorum = quorum
         self.quorumFeatures = quorumFeatures
-        self.shortLeaseLevel = shortLeaseLevel
-        self.leaseLeft = leaseLeft
+        self.defunctOne = defunctOne
+        self.defunctTwo = defunctTwo
         self.sharing = sharing
         self.monFeatures = monFeatures
         self.metadata = metadata
@@ -89,8 +84,8 @@ extension MMonElection {
         monMap = try decoder.decode("monmap_bl")
         quorum = try decoder.decode("quorum")
         quorumFeatures = version >= 3 ? try decoder.decode("quorum_features") : 0
-        shortLeaseLevel = version >= 4 ? try decoder.decode("defunct_one") : 0
-        leaseLeft = version >= 4 ? try decoder.decode("defunct_two") : 0
+        defunctOne = version >= 4 ? try decoder.decode("defunct_one") : 0
+        defunctTwo = version >= 4 ? try decoder.decode("defunct_two") : 0
         sharing = version >= 5 ? try decoder.decode("sharing_bl") : ByteBuffer()
         monFeatures = version >= 6 ? try decoder.decode("mon_features") : []
         metadata = version >= 7 ? try decoder.decode("metadata") : [:]
@@ -107,8 +102,8 @@ extension MMonElection {
         encoder.monMap(monMap, unless: [.monNames, .monEnc, .serverNautilus])
         encoder.encode(quorum)
         encoder.integer(quorumFeatures)
-        encoder.integer(shortLeaseLevel)
-        encoder.integer(leaseLeft)
+        encoder.integer(defunctOne)
+        encoder.integer(defunctTwo)
         encoder.encode(sharing)
         encoder.encode(monFeatures)
         encoder.encode(metadata)

@@ -42,11 +42,9 @@ public struct MMonPaxos: CephMessage, Equatable {
     public var epoch: UInt32
     public var firstCommitted: UInt64
     public var lastCommitted: UInt64
-    /// The length of the leader's leases in nanoseconds, set by swift-ceph-mon leaders; 0 means `mon_lease`.
-    /// Ceph uses this field (`pn_from`) only for logging.
-    public var leaseLength: UInt64
-    /// The proposal number. In ``Op/lease`` with a nonzero ``leaseLength``, it is instead the lease's
-    /// validity in nanoseconds, measured from the peon's own timestamp, which the leader echoes.
+    /// Ceph uses this field only for logging.
+    public var pnFrom: UInt64
+    /// The proposal number.
     public var pn: UInt64
     /// In ``Op/last``: the proposal number of the peon's uncommitted value; otherwise 0.
     public var uncommittedPN: UInt64
@@ -63,7 +61,7 @@ public struct MMonPaxos: CephMessage, Equatable {
 
     public init(
         op: Op = .collect, epoch: UInt32 = 0, firstCommitted: UInt64 = 0, lastCommitted: UInt64 = 0,
-        leaseLength: UInt64 = 0, pn: UInt64 = 0, uncommittedPN: UInt64 = 0, leaseTimestamp: UTime = .zero,
+        pnFrom: UInt64 = 0, pn: UInt64 = 0, uncommittedPN: UInt64 = 0, leaseTimestamp: UTime = .zero,
         sentTimestamp: UTime = .zero, latestVersion: UInt64 = 0, latestValue: ByteBuffer = ByteBuffer(),
         values: CephMap<UInt64, ByteBuffer> = [:], featureMap: ByteBuffer = ByteBuffer()
     ) {
@@ -71,7 +69,7 @@ public struct MMonPaxos: CephMessage, Equatable {
         self.epoch = epoch
         self.firstCommitted = firstCommitted
         self.lastCommitted = lastCommitted
-        self.leaseLength = leaseLength
+        self.pnFrom = pnFrom
         self.pn = pn
         self.uncommittedPN = uncommittedPN
         self.leaseTimestamp = leaseTimestamp
@@ -91,7 +89,7 @@ extension MMonPaxos {
         op = try decoder.operation()
         firstCommitted = try decoder.decode("first_committed")
         lastCommitted = try decoder.decode("last_committed")
-        leaseLength = try decoder.decode("pn_from")
+        pnFrom = try decoder.decode("pn_from")
         pn = try decoder.decode("pn")
         uncommittedPN = try decoder.decode("uncommitted_pn")
         leaseTimestamp = try decoder.decode("lease_timestamp")
@@ -107,7 +105,7 @@ extension MMonPaxos {
         encoder.integer(op.rawValue)
         encoder.integer(firstCommitted)
         encoder.integer(lastCommitted)
-        encoder.integer(leaseLength)
+        encoder.integer(pnFrom)
         encoder.integer(pn)
         encoder.integer(uncommittedPN)
         encoder.encode(leaseTimestamp)

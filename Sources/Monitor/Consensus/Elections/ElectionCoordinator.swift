@@ -36,7 +36,7 @@ package final class ElectionCoordinator: MemberComponent {
     /// Becomes the leader (`win_election`) or a peon (`lose_election`).
     func finish(_ outcome: ElectionOutcome) {
         member.enter(outcome)
-        member.failureDetector.quorumFormed()
+        member.peers.quorumFormed()
         member.prober.quorumFormed()
         member.permits.quorumFormed()
         member.sync.quorumFormed()
@@ -51,7 +51,7 @@ package final class ElectionCoordinator: MemberComponent {
         )
         member.clusterLog(
             .info, "mon.\(member.name) is new leader, mons \(names) in quorum (ranks \(ranks))")
-        paxos.startAsLeader(noCommitBefore: outcome.noCommitBefore, lease: adoptLease(of: outcome))
+        paxos.startAsLeader(noCommitBefore: outcome.noCommitBefore)
         activate(outcome)
         if monmap.count > 1 { member.timeCheck.start() }
         member.scrub.schedule()
@@ -64,15 +64,9 @@ package final class ElectionCoordinator: MemberComponent {
             0, .mon,
             "mon.\(leader) is the leader, mons \(names.joined(separator: ",")) in quorum, election epoch \(elector.epoch)"
         )
-        paxos.startAsPeon(lease: adoptLease(of: outcome))
+        member.notify(.otherLeaderSeen)
+        paxos.startAsPeon()
         activate(outcome)
-    }
-
-    /// Adopts and returns the lease duration for a new quorum; nil for `mon_lease`.
-    private func adoptLease(of outcome: ElectionOutcome) -> Duration? {
-        guard outcome.quorum.count > 1, let doublings = outcome.terms.leaseDoublings else { return nil }
-        member.shortLease.adopt(doublings, at: environment.monotonicTime)
-        return member.shortLeaseLength
     }
 
     /// Raises a new cluster's release to that of its first quorum, unless `mkfs` already set a newer one.
@@ -108,10 +102,8 @@ package final class ElectionCoordinator: MemberComponent {
             elector.isParticipating = false
             elector.stop()
             guard member.state == .electing else { return }
-            // An election proposal would win votes that are never counted, and delay the other monitors. Any
-            // Paxos message from a later epoch makes them call an election at once, and ceph-mon does the
-            // same.
-            for peer in peers { member.send(paxos.message(.leaseAck), toRank: peer) }
+            // An election proposal would win votes that are never counted, and delay the other monitors.
+            for peer in peers { member.send(PeerCodec.departure(after: elector.epoch &- 1), toRank: peer) }
         }
     }
 }

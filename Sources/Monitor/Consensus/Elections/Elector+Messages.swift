@@ -7,35 +7,27 @@ import CephTypes
 extension Elector {
     /// The vote that this monitor casts for itself.
     var ownVote: Voter {
-        let promise = paxos.remainingPromise
-        return Voter(
+        Voter(
             features: member.program.features, monFeatures: member.program.monFeatures,
             release: member.program.newest,
-            metadata: member.delegate.ownMetadata.values, shortLeaseOffer: shortLeaseOffer,
-            leasesEnd: environment.monotonicTime + promise.time, released: promise.released)
+            metadata: member.delegate.ownMetadata.values, terms: ownTerms, arrival: environment.monotonicTime)
+    }
+
+    var ownTerms: VoteTerms {
+        let promise = paxos.remainingPromise
+        return VoteTerms(mode: member.offeredMode, promise: promise.time, released: promise.released)
     }
 
     func voter(of ack: MMonElection, _ features: CephFeatures) -> Voter {
-        var voter = Voter(
-            features: features, monFeatures: ack.monFeatures, release: ack.monRelease, metadata: ack.metadata,
-            shortLeaseOffer: ack.shortLeaseLevel)
-        let longest = paxos.leasePromise.longestLease(monLease: member.tunables.lease)
-        let left = voter.supportsShortLeases ? .nanoseconds(Int64(clamping: ack.leaseLeft)) : longest
-        voter.leasesEnd = environment.monotonicTime + min(left, .seconds(600))
+        var terms = PeerCodec.terms(ofVote: ack)
+        // ceph-mon reports no promise, and may have acknowledged a lease just now.
+        if terms.mode.usesLeases { terms.promise = max(terms.promise, member.tunables.lease) }
         // Ranks mean the same only in the same monmap.
-        if ack.monMap == member.encodedMonMap { voter.released = Set(ack.quorum.map(Int.init)) }
-        return voter
-    }
-
-    /// Whether this monitor offers short leases to a quorum.
-    var usesShortLeases: Bool {
-        let tunables = member.tunables
-        return tunables.shortLease > .zero && tunables.shortLease < tunables.lease
-    }
-
-    /// See ``Voter/shortLeaseOffer``.
-    var shortLeaseOffer: UInt64 {
-        usesShortLeases ? UInt64(member.shortLease.doublings(at: environment.monotonicTime)) + 1 : 0
+        if ack.monMap != member.encodedMonMap { terms.released = [] }
+        return Voter(
+            features: features, monFeatures: ack.monFeatures, release: ack.monRelease, metadata: ack.metadata,
+            terms: terms,
+            arrival: environment.monotonicTime)
     }
 
     func message(_ op: MMonElection.Op) -> MMonElection {

@@ -65,17 +65,10 @@ extension Elector {
         if sender < rank, !disallowed.contains(sender) { deferTo(sender) }
     }
 
-    /// How long a vote waits for better candidates whose disks may delay their proposals. If one appeared after the vote, all
-    /// monitors would have to sync another epoch.
-    func waitForSlowRivals(of candidate: Int) -> Duration {
-        let excluded = disallowed.union(member.abstainingRanks)
-        let rivals = member.monmap.ranks.indices.filter {
-            $0 != rank && !excluded.contains($0)
-                && (strategy == .connectivity ? precedes($0, candidate, stableTracker) : $0 < candidate)
-        }
-        guard !rivals.isEmpty else { return .zero }
-        let announced = slowVoters.votesDue(where: rivals.contains) - environment.monotonicTime
-        return min(max(diskAllowance * 2 / 3, announced), member.tunables.electionTimeout * 3 / 4)
+    /// Whether this monitor would rather vote for `rival`.
+    func isBetter(_ rival: Int, than candidate: Int) -> Bool {
+        rival != candidate && !disallowed.contains(rival)
+            && (strategy == .connectivity ? precedes(rival, candidate, stableTracker) : rival < candidate)
     }
 
     // MARK: Connectivity
@@ -136,9 +129,9 @@ extension Elector {
     /// Whether the scores now favor another leader than this monitor last voted for. A peon ignores proposals
     /// from outside a stable quorum unless they do.
     private func wouldVoteOtherwise() -> Bool {
-        // A short lease starts an election before the pings have noticed the fault. Its scores may therefore have
+        // A missed heartbeat starts an election before the pings have noticed the fault. Its scores may therefore have
         // elected a leader that cannot reach everybody, and only the current ones can correct that.
-        let scores = paxos.statedLease == nil ? stableTracker : tracker
+        let scores = member.mode == .heartbeats ? tracker : stableTracker
         var best = (rank: 0, score: 0.0)
         for peer in member.monmap.ranks.indices {
             let score = score(peer, scores)

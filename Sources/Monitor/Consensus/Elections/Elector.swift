@@ -7,8 +7,8 @@ import NIOCore
 ///
 /// The epoch counts elections: it is odd during an election and even afterwards. A candidate proposes itself
 /// to all other monitors. A monitor that knows no better candidate votes for it with an ack. The candidate
-/// wins when all monitors have voted, or when a majority has and `mon_election_timeout` expires. If the
-/// previous quorum used short leases, it waits only a fraction of a lease.
+/// wins when all monitors have voted, or when a majority has and `mon_election_timeout` expires. Among
+/// swift-ceph-mon daemons it usually waits less (`Elector+Waiting.swift`).
 ///
 /// Differences from Ceph, which peers cannot notice:
 /// - A message of an odd epoch is sent only once that epoch is on disk, and a monitor votes at most once per
@@ -33,12 +33,13 @@ package final class Elector {
     /// The candidate that this monitor defers to.
     private(set) var favorite: Int?
     /// The candidate that has this monitor's vote in this epoch.
-    private var votedFor: Int?
+    private(set) var votedFor: Int?
     private(set) var lastWinner: Int?
     private(set) var lastVotedFor: Int?
 
     private(set) var voters: [Int: Voter] = [:]
-    private var voteDelay = VoteDelay()
+    /// When this monitor sent its proposal, or was ready to vote for its favorite.
+    private(set) var proposed = Duration.zero
 
     /// The current connectivity scores, merged from the reports of all monitors.
     package var tracker = ConnectionTracker()
@@ -49,13 +50,8 @@ package final class Elector {
     var pinger = PeerPinger()
 
     private lazy var expireTimer = OneShotTimer(member)
-    private lazy var voteTimer = OneShotTimer(member)
-    private(set) lazy var absenceTimer = OneShotTimer(member)
-    private(set) lazy var lateTimer = OneShotTimer(member)
+    private(set) lazy var waitTimer = OneShotTimer(member)
     private(set) lazy var pingTimer = OneShotTimer(member)
-    /// The ranks whose addresses refused a connection, each with the number of votes received by then.
-    var absentees: [Int: Int] = [:]
-    var slowVoters = SlowVoters()
     var outbox: [(message: MMonElection, rank: Int)] = []
 
     init(member: QuorumMember, paxos: Paxos) { (self.member, self.paxos) = (member, paxos) }
@@ -101,25 +97,21 @@ package final class Elector {
         environment.log(10, .mon, "election: epoch \(newEpoch) follows \(epoch)")
         epoch = newEpoch
         // An odd epoch is written when this monitor proposes or votes in it.
-        if epoch % 2 == 0 {
-            voteDelay = VoteDelay()
-            persist()
-        }
+        if epoch % 2 == 0 { persist() }
         tracker.advance(toEpoch: newEpoch)
         isCandidate = false
         (favorite, votedFor) = (nil, nil)
         rivalProposals = [:]
         voters = [:]
-        absentees = [:]
+        waitTimer.cancel()
         outbox = []
         member.joinElection()
     }
 
     func persist() {
         durableEpoch.write(epoch) { [self, written = epoch] in
-            // As in Ceph, the timeout runs from the moment at which the proposals leave. The voters' timeouts do too.
-            if isCandidate, epoch == written { resetTimer() }
             flush()
+            if epoch == written, isCandidate || favorite != nil { startWaiting() }
         }
     }
 
@@ -148,7 +140,7 @@ package final class Elector {
         leaderTracker = nil
         stableTracker = tracker
         isCandidate = true
-        resetTimer(plus: diskAllowance)
+        startWaiting()
         for peer in member.monmap.ranks.indices where peer != rank {
             send(message(.propose), to: peer)
         }
@@ -165,34 +157,19 @@ package final class Elector {
     func deferTo(_ other: Int) {
         var mayVote = votedFor == nil || votedFor == other
         if member.hasFault(.voteTwice) { mayVote = true }
-        guard mayVote else {
-            voteDelay.noteLateCandidate(
-                at: environment.monotonicTime, timeout: member.tunables.electionTimeout)
-            return member.startElection()
-        }
+        guard mayVote else { return member.startElection() }
+        let isRepeated = favorite == other
         isCandidate = false
         voters = [:]
         favorite = other
         // A proposal that still waits for the disk could only attract votes that are never counted.
         outbox.removeAll { $0.message.op == .propose }
         persist()
-        // Wait one second longer than the candidate, so that its timer fires first.
-        resetTimer(plus: .seconds(1) + diskAllowance)
-        if votedFor == other || isBestCandidate(other) { return vote() }
-        let extra = max(voteDelay.extra(for: other), waitForSlowRivals(of: other))
-        voteTimer.start(after: member.tunables.voteDelay + extra) { [self] in vote() }
+        if votedFor == other { vote() }
+        if !isRepeated || votedFor == other { startWaiting() }
     }
 
-    /// Whether every better candidate is known to be absent or may not lead.
-    private func isBestCandidate(_ other: Int) -> Bool {
-        guard strategy != .connectivity else { return false }
-        return member.monmap.ranks.indices.allSatisfy {
-            $0 >= other || disallowed.contains($0)
-                || member.suspectedRanks.contains($0) && voteDelay.extra(for: other) == .zero
-        }
-    }
-
-    private func vote() {
+    func vote() {
         guard let candidate = favorite, member.state == .electing else { return }
         // Any two majorities share a monitor, so with one vote each an epoch cannot have two leaders.
         guard
@@ -200,15 +177,11 @@ package final class Elector {
                 votedFor == nil || votedFor == candidate, "a monitor votes once in an epoch",
                 "in epoch \(epoch) it voted for rank \(votedFor ?? -1), and would for \(candidate)")
         else { return }
-        if votedFor == nil { voteDelay.noteVote(for: candidate, at: environment.monotonicTime) }
         votedFor = candidate
         environment.log(10, .mon, "election: voting for rank \(candidate) in epoch \(epoch)")
         var reply = message(.ack)
         reply.metadata = member.delegate.ownMetadata.values
-        reply.shortLeaseLevel = shortLeaseOffer
-        let promise = paxos.remainingPromise
-        reply.leaseLeft = UInt64(clamping: promise.time.nanosecondCount)
-        reply.quorum = CephSet(promise.released.map(Int32.init(clamping:)))
+        PeerCodec.add(ownTerms, toVote: &reply)
         send(reply, to: candidate)
     }
 
@@ -220,12 +193,19 @@ package final class Elector {
     }
 
     private func cancelTimers() {
-        for timer in [expireTimer, absenceTimer, lateTimer, voteTimer] { timer.cancel() }
+        for timer in [expireTimer, waitTimer] { timer.cancel() }
     }
 
-    private func resetTimer(plus more: Duration = .zero) {
+    /// As in Ceph, timeouts run from the moment at which the epoch is on disk.
+    private func startWaiting() {
         cancelTimers()
-        expireTimer.start(after: member.tunables.electionTimeout + more) { [self] in electionTimedOut() }
+        guard durableEpoch.value >= epoch else { return }
+        proposed = environment.monotonicTime
+        // A voter waits one second longer, so that the candidate's timer fires first.
+        expireTimer.start(after: member.tunables.electionTimeout + .seconds(isCandidate ? 0 : 1)) { [self] in
+            electionTimedOut()
+        }
+        decide()
     }
 
     private func electionTimedOut() {
@@ -248,7 +228,7 @@ package final class Elector {
     func handle(_ message: MMonElection, from sender: Int, features: CephFeatures) {
         guard isParticipating, message.fsid == member.monmap.fsid, sender != rank, rank >= 0 else { return }
         environment.log(10, .mon, "election: \(message.op) from rank \(sender) in epoch \(message.epoch)")
-        member.shortLease.heard(from: sender, at: environment.monotonicTime, majority: member.monmap.majority)
+        member.peers.heard(from: sender)
         guard adoptsNoNewerMap(message) else { return }
         noteContact(with: sender, scores: message.scoring)
         switch message.op {
@@ -264,7 +244,7 @@ package final class Elector {
     /// Whether a vote arrived just after the victory, perhaps because the voter's disk is slow. Without a new
     /// election, the voter would stay out of the quorum for seconds.
     private func isLate(_ vote: MMonElection, from sender: Int) -> Bool {
-        vote.epoch == epoch &- 1 && member.isLeader && paxos.statedLease != nil
+        vote.epoch == epoch &- 1 && member.isLeader && member.mode == .heartbeats
             && !member.quorum.contains(sender)
     }
 
@@ -311,13 +291,7 @@ package final class Elector {
                 5, .mon, "ignoring vote from rank \(sender), which lacks required features")
         }
         voters[sender] = voter(of: message, features)
-        absentees[sender] = nil
-        if hasAllExpectedVotes {
-            declareVictory()
-        } else {
-            probeMissingVoters()
-            waitForLateVotes()
-        }
+        decide()
     }
 
     private func handleVictory(_ message: MMonElection, from sender: Int) {
@@ -337,7 +311,7 @@ package final class Elector {
         var terms = QuorumTerms(
             features: CephFeatures(rawValue: message.quorumFeatures), monFeatures: message.monFeatures,
             release: message.monRelease, reach: message.monRelease)
-        if message.shortLeaseLevel > 0 { terms.leaseDoublings = Int(clamping: message.shortLeaseLevel - 1) }
+        terms.mode = PeerCodec.mode(ofVictory: message)
         member.elections.finish(
             ElectionOutcome(leader: sender, quorum: Set(message.quorum.map(Int.init)), terms: terms))
     }
@@ -370,7 +344,7 @@ package final class Elector {
             message.quorumFeatures = terms.features.rawValue
             message.monFeatures = terms.monFeatures
             message.monRelease = terms.release
-            message.shortLeaseLevel = terms.leaseDoublings.map { UInt64(clamping: $0) &+ 1 } ?? 0
+            if !member.program.isCephMon { PeerCodec.add(terms.mode, toVictory: &message) }
             message.sharing = member.delegate.encodedCommandDescriptions
             send(message, to: peer)
         }

@@ -9,16 +9,14 @@ package struct QuorumState {
     private(set) var leader = -1
     /// The monotonic time at which the quorum was formed.
     package private(set) var since = Duration.zero
-    /// When this monitor became the leader; zero if it is not the leader.
-    package private(set) var leaderSince = UTime.zero
     /// The members' common features and release. They stay in effect until the next quorum is formed.
     package private(set) var terms = QuorumTerms(
         features: .all, monFeatures: .supported, release: .pacific, reach: .newest)
 
-    mutating func form(_ outcome: ElectionOutcome, at now: Duration, leaderSince: UTime) {
+    mutating func form(_ outcome: ElectionOutcome, at now: Duration) {
         (members, leader, terms) = (outcome.quorum, outcome.leader, outcome.terms)
-        (since, self.leaderSince) = (now, leaderSince)
+        since = now
     }
 
-    mutating func dissolve() { (members, leader, leaderSince) = ([], -1, .zero) }
+    mutating func dissolve() { (members, leader) = ([], -1) }
 }

@@ -7,21 +7,17 @@ struct Voter {
     var monFeatures: MonFeatures
     var release: CephRelease
     var metadata: CephMap<String, String>
-    /// How often the voter has doubled its short lease, plus one; 0 if it does not use short leases. It is sent in
-    /// `MMonElection.shortLeaseLevel`.
-    var shortLeaseOffer: UInt64 = 0
-    /// The monotonic time at which all leases that depend on the voter have expired.
-    var leasesEnd = Duration.zero
-    /// The ranks that hold no such lease.
-    var released: Set<Int> = []
+    var terms = VoteTerms(mode: .leases, promise: .zero, released: [])
+    /// The monotonic time at which the vote arrived.
+    var arrival = Duration.zero
 
     /// Whether the voter runs swift-ceph-mon, which supports every release and so does not determine the
     /// cluster's.
     var supportsEveryRelease: Bool { metadata[MonitorProgram.metadataKey] != nil }
-    var supportsShortLeases: Bool { supportsEveryRelease && shortLeaseOffer > 0 }
+
 }
 
-/// The features, release and lease length that all members of a quorum support.
+/// The features, release and mode that all members of a quorum support.
 package struct QuorumTerms {
     /// The connection features that all members have.
     package var features: CephFeatures
@@ -31,8 +27,7 @@ package struct QuorumTerms {
     package var release: CephRelease
     /// The newest release that every member supports.
     package var reach: CephRelease
-    /// The most times that any member has doubled the short lease; nil if a member does not use short leases.
-    var leaseDoublings: Int?
+    var mode = QuorumMode.heartbeats
     /// Whether a member runs ceph-mon. Only the leader knows this.
     private var hasCephMon = false
 
@@ -59,8 +54,6 @@ package struct QuorumTerms {
         let backported = hasCephMon || release >= .squid ? MonFeatures.cephxAES256K : []
         let offered = MonFeatures.supported(by: release).union(required).union(backported)
         monFeatures = voters.reduce(offered) { $0.intersection($1.monFeatures) }
-        if voters.allSatisfy(\.supportsShortLeases) {
-            leaseDoublings = voters.map { Int(clamping: $0.shortLeaseOffer - 1) }.max()
-        }
+        mode = voters.map(\.terms.mode).min() ?? .leases
     }
 }

@@ -16,7 +16,7 @@ open class ConsensusTunables {
 
     /// `mon_lease`: how long peons may answer reads without hearing from the leader.
     public final lazy var lease = time(.mon_lease)
-    /// `mon_short_lease` (not in Ceph); 0 turns short leases off.
+    /// `mon_short_lease` (not in Ceph); 0 leaves failure detection to Ceph's timeouts.
     public final lazy var shortLease = max(options.duration(.mon_short_lease), .zero)
     /// `mon_lease_renew_interval_factor`
     public final lazy var leaseRenewIntervalFactor = options.float(.mon_lease_renew_interval_factor)
@@ -71,10 +71,8 @@ open class ConsensusTunables {
     public final lazy var slowDiskFailover = options.bool(.mon_slow_disk_failover)
     /// `mon_self_repair` (not in Ceph)
     public final lazy var selfRepair = options.bool(.mon_self_repair)
-    /// How long a vote waits for a better candidate.
-    public var voteDelay = Duration.milliseconds(50)
-    /// How long a candidate with a majority waits before it checks whether the silent monitors are running.
-    public var absenceProbeDelay = Duration.milliseconds(200)
+    /// The shortest wait for a running monitor in an election.
+    public var voteDelay = Duration.milliseconds(250)
     /// `mon_scrub_interval`
     public final lazy var scrubInterval = options.duration(.mon_scrub_interval)
     /// `mon_scrub_timeout`
@@ -82,10 +80,12 @@ open class ConsensusTunables {
     /// `mon_scrub_max_keys`
     public final lazy var scrubMaxKeys = max(options.int(.mon_scrub_max_keys), 1)
 
+    /// The shortest silence after which a member is given up. Faster heartbeats would only waste CPU time.
+    var silenceTimeout: Duration { max(shortLease, .milliseconds(100)) }
     /// How long a leader waits for `accept`.
     var acceptTimeout: Duration { max(lease.scaled(by: acceptTimeoutFactor), .seconds(1)) }
     /// How long a leader waits for lease acknowledgements, and a peon for a lease.
-    var leaseAckTimeout: Duration { lease.scaled(by: max(leaseAckTimeoutFactor, 1)) }
+    package var leaseAckTimeout: Duration { lease.scaled(by: max(leaseAckTimeoutFactor, 1)) }
     /// The interval at which a leader renews leases.
     var leaseRenewInterval: Duration { lease.scaled(by: min(max(leaseRenewIntervalFactor, 0.05), 0.95)) }
 }

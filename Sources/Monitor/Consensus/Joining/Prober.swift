@@ -178,6 +178,7 @@ package final class Prober: MemberComponent {
         // A reply would make the peer count on this monitor's vote.
         case .probe where member.rebuild != nil: break
         case .probe:
+            if let rank = member.rank(of: session) { member.peers.heardProbe(from: rank) }
             initialMembers.learn(from: message, at: session.addresses)
             answerProbe(message, session)
         case .reply: handleProbeReply(message, session)

@@ -59,7 +59,11 @@ final class StoreResync {
         if member.hasFault(.copyFromAnyPeer) {
             return member.sync.start(from: session.addresses, full: true)
         }
-        guard let sender = member.rank(of: session), isOfCurrentMap(reply) else { return }
+        guard let sender = member.rank(of: session), hasSameMembers(reply) else { return }
+        // The leader would otherwise wait for this monitor's acceptance until its timeouts expire.
+        if reply.leader == sender, reply.quorum.contains(Int32(clamping: member.rank)) {
+            member.send(PeerCodec.departure(), toRank: sender)
+        }
         let isIndependent =
             reply.quorum.contains(Int32(clamping: sender))
             && !reply.quorum.contains(Int32(clamping: member.rank))
@@ -78,7 +82,7 @@ final class StoreResync {
     }
 
     func take(_ reply: MMonGetVersionReply, from session: MonitorPeer) {
-        guard reply.handle == handle, reply.version == UInt64(member.monmap.epoch),
+        guard reply.handle == handle, reply.version <= UInt64(member.monmap.epoch),
             member.state == .probing,
             let sender = member.rank(of: session), let peer = member.monmap.info(ofRank: sender),
             asked.contains(peer.publicAddresses)
@@ -87,8 +91,9 @@ final class StoreResync {
         member.sync.start(from: session.addresses, full: true)
     }
 
-    private func isOfCurrentMap(_ reply: MMonProbe) -> Bool {
-        (try? CephDecoder.decode(MonMap.self, from: reply.monMap))?.epoch == member.monmap.epoch
+    /// The proofs need the same majorities, not the same epoch, which `--inject-monmap` raises on one monitor alone.
+    private func hasSameMembers(_ reply: MMonProbe) -> Bool {
+        (try? CephDecoder.decode(MonMap.self, from: reply.monMap))?.ranks == member.monmap.ranks
     }
 }
 

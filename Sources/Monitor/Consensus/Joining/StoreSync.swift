@@ -126,7 +126,7 @@ final class StoreSync {
 
     /// Asks the leader for fewer versions per second, unless this monitor does not intend to join.
     private func askForSlowerRounds() {
-        if !member.slowDisk.isAway { member.broadcast(PeerNotice(.catchingUp, epoch: member.electionEpoch)) }
+        if !member.slowDisk.isAway { member.broadcast(.catchingUp) }
     }
 
     /// Begins a copy from a peer.

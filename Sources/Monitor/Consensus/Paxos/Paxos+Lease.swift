@@ -1,65 +1,35 @@
 import CephEncoding
 import CephMessages
-import CephTypes
-import NIOCore
 
-/// Leases decide which monitors may serve reads, and until when.
+/// Ceph's lease messages. In every quorum they end a peon's recovery and drive Ceph's timeouts. Only in a quorum that
+/// cannot confirm reads (``ReadBarrier``) do they permit reads, and such leases must expire before a newer quorum commits:
 ///
-/// A quorum member may serve reads only from the newest committed state. Within a quorum this holds because a
-/// commit needs every member's acceptance, and a peon gives up its lease when it accepts. The dangerous case
-/// is a member that is cut off while the others form a new quorum. Every lease must therefore expire before a
-/// new leader can commit, without relying on wall clocks:
-///
-/// - In a lease round, the leader sends a lease (or a `begin`) to all peons, and all of them acknowledge it.
-///   The leader may then serve reads for one lease duration, counted from when it sent the round.
-/// - A peon puts a token, its own monotonic time in nanoseconds, into each acknowledgement. Once all peons
-///   have acknowledged, the leader returns the token with a duration for which the peon may serve reads,
-///   counted from the token. The duration is chosen so that the peon's lease ends no later than the leader's,
-///   even if the acknowledgement spent no time in transit.
-/// - No monitor therefore serves reads for longer than one lease duration after any member's last
-///   acknowledgement. Each member records that deadline (``LeasePromise``), stops acknowledging once it votes, and
-///   reports the remaining time in its vote. Majorities overlap, so the voters include a member of every
-///   earlier quorum. The new leader commits nothing until all of its voters' promises have expired. It need not wait
-///   for a monitor that has voted or resigned.
-///
-/// If all members support short leases (`ShortLease`), the leader states the lease duration in its messages,
-/// and leaves a fifth of it unused to allow for clock drift. Otherwise no duration is stated and leases last
-/// `mon_lease`: a peon uses 0.9 of it, counted from its token, or a stated length if the peons did not all
-/// acknowledge within the other 0.1. A vote that reports no remaining time counts as a full `mon_lease`.
-///
-/// Tokens are sent in `uncommittedPN`, which Ceph uses only in `last` messages. ceph-mon sends 0 there, and
-/// its leases follow the wall clock as usual.
+/// - The leader serves reads for `mon_lease` after it sent a message that all peons have acknowledged.
+/// - A peon serves reads until the time in its lease, or until it accepts a value.
+/// - Each member records how long leases may depend on its messages (``LeasePromise``), and reports that in its vote. Majorities
+///   overlap, so a new leader hears of every earlier quorum. It need not wait for a monitor that has voted or resigned.
 extension Paxos {
-    /// The placeholder that tells a peon that the leader supports tokens but has none to return yet.
-    static let noToken: UInt64 = 1
-    /// Marks a returned token that comes with a length, although no lease duration is stated. Earlier versions, which
-    /// would assume the default length, reject such a token as too new.
-    static let hasLengthBit: UInt64 = 1 << 63
-
-    /// How long the leader may serve reads after it sent a lease round.
-    var leaseSpan: Duration { statedLease.map { $0 * 8 / 10 } ?? member.tunables.lease }
-
-    /// Whether this monitor holds a lease, which guarantees that its committed state is the newest.
-    public var isLeaseValid: Bool {
+    /// Whether this monitor holds a lease. In a quorum that confirms reads, whether it has every commit of that quorum.
+    var isLeaseValid: Bool {
         let member = member
         if member.hasFault(.readWithoutLease) { return true }
-        let quorum = member.quorum
-        if quorum.count == 1 { return true }
+        guard member.mode.usesLeases, member.quorum.count > 1 else { return member.isLeader || isActive }
         let now = environment.monotonicTime
-        if member.isLeader { return leaderLeases.isValid(at: now, quorum: quorum, leader: member.rank) }
+        if member.isLeader { return now < leaderLeases.acknowledged + member.tunables.lease }
         return peonLease.isValid(at: now, wallClock: environment.now)
     }
 
-    /// Records that other monitors may hold leases that depend on the message that this monitor is sending.
-    /// - Parameter length: the stated lease duration, if any.
-    func promiseLease(_ length: Duration?) {
-        leasePromise.extend(by: length, at: environment.monotonicTime, monLease: member.tunables.lease)
+    /// Records that leases may depend on the message that this monitor is sending.
+    func promiseLease() {
+        guard member.mode.usesLeases else { return }
+        // If a minority can hold the leader and a peon, the leader may renew that peon's lease for one more period.
+        let periods = member.isPeon && member.monmap.count - member.monmap.majority > 1 ? 2 : 1
+        leasePromise.extend(until: environment.monotonicTime + member.tunables.lease * periods)
     }
 
-    /// How much longer leases that depend on this monitor's acknowledgements may remain valid, and the ranks that
-    /// hold no such lease.
+    /// How much longer leases that depend on this monitor may remain valid, and the ranks that hold no such lease.
     var remainingPromise: (time: Duration, released: Set<Int>) {
-        if member.hasFault(.forgetPromise) { return (.zero, []) }
+        if member.hasFault(.forgetPromise) { return (.zero, Set(member.monmap.ranks.indices)) }
         let times = member.monmap.ranks.map {
             $0 == member.name
                 ? .zero
@@ -69,135 +39,46 @@ extension Paxos {
         return (times.max() ?? .zero, Set(times.indices.filter { times[$0] == .zero }))
     }
 
-    /// The token for the current time.
-    func token() -> UInt64 {
-        max(UInt64(clamping: environment.monotonicTime.nanosecondCount), Self.noToken + 1)
-    }
-
     /// Discards all leases, for an election or a new term. The promise remains.
     func resetLeases() {
-        (leaderLeases, peonLease, silence) = (LeaderLeases(), PeonLease(), SilenceDetector())
-        peonLease.rejectTokens(before: token())
+        (leaderLeases, peonLease) = (
+            LeaderLeases(peons: member.quorumPeers, at: environment.monotonicTime), PeonLease()
+        )
         featureMaps.forgetPeons()
         pace.quorumChanged()
     }
 
     // MARK: The leader
 
-    /// Gives all members a new lease, which they have to acknowledge (`extend_lease`).
+    /// Gives all peons a new lease, which they have to acknowledge (`extend_lease`).
     func extendLease() {
-        // Commits wait for one lease round at most.
-        endWaitForLeases()
-        if statedLease != nil { statedLease = member.shortLeaseLength }
-        let peons = member.quorumPeers
-        leaderLeases.startRound(
-            expiring: environment.now.advanced(by: statedLease ?? member.tunables.lease),
-            at: environment.monotonicTime, span: leaseSpan, leader: member.rank, peons: peons)
-        promiseLease(statedLease)
-        for peon in peons { sendLease(to: peon) }
-        if !timers.leaseAck.isRunning {
-            timers.leaseAck.start(after: member.tunables.leaseAckTimeout) { [self] in leaseAckTimedOut() }
-        }
-        guard statedLease == nil else { return scheduleHeartbeat() }
-        timers.heartbeat.start(after: member.tunables.leaseRenewInterval) { [self] in
-            if member.isLeader { extendLease() }
-        }
-    }
-
-    /// Lets the peons serve reads again after a commit.
-    ///
-    /// Accepting a value also acknowledges a lease, so it is enough to return the tokens that came with the
-    /// acceptances. A new lease round is due after one heartbeat interval, or at once if the lease duration
-    /// has changed, because the peons already use the new duration to detect a silent leader.
-    ///
-    /// A slow round has used up those leases. The next round then waits for a lease round, which needs no disk. Otherwise
-    /// back-to-back rounds on slow disks would keep all members from serving.
-    func resumeLeases(afterRoundOf time: Duration) {
-        var isSlow = time > leaseSpan / 3
-        if member.hasFault(.starveLeases) { isSlow = false }
-        if isSlow {
-            extendLease()
-            pace.isWaitingForLeases = true
-            return
-        }
-        let peons = member.quorumPeers
-        guard let statedLease, statedLease == member.shortLeaseLength,
-            leaderLeases.isAcknowledged(by: member.quorum),
-            peons.allSatisfy({ leaderLeases.grant(for: $0) != nil }),
-            environment.monotonicTime < leaderLeases.roundEnd - leaseSpan + statedLease / 4
-        else { return extendLease() }
-        for peon in peons { sendLease(to: peon) }
-    }
-
-    private func endWaitForLeases() {
-        guard pace.isWaitingForLeases else { return }
-        pace.isWaitingForLeases = false
-        triggerPropose()
-    }
-
-    private func sendLease(to peon: Int) {
+        let (now, tunables) = (environment.monotonicTime, member.tunables)
         var lease = message(.lease)
-        lease.leaseTimestamp = leaderLeases.expires
-        // A peon that has accepted a value must not serve reads until the value is committed.
-        let grant = isUpdating || isWriting ? nil : leaderLeases.grant(for: peon)
-        lease.uncommittedPN = grant?.token ?? Self.noToken
-        if let grant,
-            statedLease != nil || grant.length != PeonLease.defaultLength(monLease: member.tunables.lease)
-        {
-            lease.pn = UInt64(clamping: grant.length.nanosecondCount)
-            if statedLease == nil { lease.uncommittedPN |= Self.hasLengthBit }
+        lease.leaseTimestamp = lease.sentTimestamp.advanced(
+            by: min(tunables.lease, leaderLeases.acknowledged + tunables.lease * 2 - now))
+        leaderLeases.noteRenewal(expiring: lease.leaseTimestamp, at: now)
+        promiseLease()
+        for peon in member.quorumPeers { member.send(lease, toRank: peon) }
+        reads.repeatRound()
+        if !timers.leaseAck.isRunning {
+            timers.leaseAck.start(after: tunables.leaseAckTimeout) { [self] in leaseAckTimedOut() }
         }
-        leaderLeases.noteReturned(grant?.token, to: peon)
-        member.send(lease, toRank: peon)
+        timers.renewal.start(after: tunables.leaseRenewInterval) { [self] in if isActive { extendLease() } }
     }
 
-    /// Selects the tokens to return, once all peons have acknowledged the round whose lease ends at `end`. No
-    /// peon's lease outlasts `end`.
-    func grantPeonLeases(until end: Duration) {
-        guard statedLease == nil else { return leaderLeases.grantLeases(until: end) }
-        let length = PeonLease.defaultLength(monLease: member.tunables.lease)
-        if environment.monotonicTime + length <= end {
-            leaderLeases.grantLeases(of: length)
-        } else {
-            leaderLeases.grantLeases(until: end - member.tunables.lease / 10)
-        }
+    /// Replaces the leases that the peons gave up to accept a value, or makes up for a renewal that the round has prevented.
+    func renewAfterCommit() {
+        var isNeeded = member.mode.usesLeases || !timers.renewal.isRunning
+        if member.hasFault(.starveLeases) { isNeeded = false }
+        if isNeeded { extendLease() }
     }
 
     func handleLeaseAck(_ message: MMonPaxos, from rank: Int) {
         guard member.quorum.contains(rank) else { return }
         featureMaps.take(message.featureMap, from: rank)
-        guard leaderLeases.take(message, from: rank, at: environment.monotonicTime),
-            leaderLeases.isAcknowledged(by: member.quorum)
-        else { return }
-        timers.leaseAck.cancel()
-        // A peon that is accepting a value rejects tokens from before that value.
-        if !isUpdating { grantPeonLeases(until: leaderLeases.roundEnd) }
-        returnNewTokens()
+        leaderLeases.noteAcknowledgement(from: rank, stamp: message.leaseTimestamp)
+        if leaderLeases.haveAllReplied { timers.leaseAck.cancel() }
         if isReadable() { wakeReadableWaiters() }
-        endWaitForLeases()
-        lengthenLeaseIfShort()
-    }
-
-    /// A peon's lease is over when it arrives unless the lease lasts for 2.5 round trips.
-    private func lengthenLeaseIfShort() {
-        let now = environment.monotonicTime
-        let roundTrip = leaderLeases.finishRound(at: now, isRare: pace.roundTime > leaseSpan)
-        guard statedLease != nil, member.shortLeaseLength < min(roundTrip * 4, member.tunables.lease) else {
-            return
-        }
-        member.shortLease.double(at: now)
-    }
-
-    /// Returns new tokens to the peons at once. The lease that they acknowledged was sent before these tokens
-    /// arrived.
-    private func returnNewTokens() {
-        guard isActive else { return }
-        // A slightly newer token is not worth a message. Short leases are renewed so often that most tokens
-        // can wait for the next renewal.
-        let step = pace.isWaitingForLeases ? .zero : statedLease.map { $0 / 2 } ?? member.tunables.lease / 10
-        for peon in leaderLeases.peonsWithNewTokens(step: UInt64(clamping: step.nanosecondCount)) {
-            sendLease(to: peon)
-        }
     }
 
     private func leaseAckTimedOut() {
@@ -217,24 +98,22 @@ extension Paxos {
                 10, .paxos,
                 "ignoring lease for version \(message.lastCommitted); last committed is \(lastCommitted)")
         }
-        let isExtended = peonLease.extend(by: message, newestToken: token(), monLease: member.tunables.lease)
-        // A token from before the last accepted value is invalid, because that value may be committed by now.
-        guard isExtended || state != .updating else { return }
-        state = .active
         resetLeaseTimeout()
-        if peonLease.shouldAcknowledge(message) { acknowledge(message, to: rank) }
-        wakeActiveWaiters()
-        if isReadable() { wakeReadableWaiters() }
+        acknowledge(message, to: rank)
+        reads.repeatRound()
+        // The value that this peon has accepted may be committed by now.
+        guard state != .updating else { return }
+        (state, peonLease) = (.active, PeonLease(message, at: environment.monotonicTime))
+        resumeAsPeon()
     }
 
     private func acknowledge(_ lease: MMonPaxos, to leader: Int) {
         var reply = message(.leaseAck)
-        reply.leaseTimestamp = lease.uncommittedPN == 0 ? environment.now : lease.leaseTimestamp
-        reply.uncommittedPN = token()
+        reply.leaseTimestamp = lease.leaseTimestamp
         reply.featureMap = featureMaps.ownReport(at: environment.monotonicTime) {
             member.delegate.encodedFeatureMap
         }
-        promiseLease(Self.statedLease(in: lease))
+        promiseLease()
         member.send(reply, toRank: leader)
     }
 

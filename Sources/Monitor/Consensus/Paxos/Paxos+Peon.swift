@@ -7,10 +7,9 @@ import NIOCore
 /// The peon's side of a Paxos round.
 extension Paxos {
     /// Starts as a peon and waits for the leader's `collect` (`peon_init`).
-    /// - Parameter lease: the lease duration; nil for `mon_lease`.
-    func startAsPeon(lease: Duration?) {
+    func startAsPeon() {
         counters.startsAsPeon += 1
-        startTerm(lease: lease)
+        startTerm()
         resetLeaseTimeout()
     }
 
@@ -49,9 +48,8 @@ extension Paxos {
         state = .updating
         round = PaxosRound(accepting: value)
         let heldLease = peonLease
-        peonLease.giveUp()
+        peonLease = PeonLease()
         if member.hasFault(.keepLeaseWhenAccepting) { peonLease = heldLease }
-        peonLease.rejectTokens(before: token())
         resetLeaseTimeout()
         storeAndAccept(message, as: version, from: rank)
     }
@@ -83,13 +81,12 @@ extension Paxos {
         guard
             member.require(
                 !holdsLease, "a peon gives up its lease before it accepts a value",
-                "its lease is valid until \(peonLease.end)")
+                "its lease is still valid")
         else { return }
         var reply = message(.accept)
         reply.pn = begin.pn
         reply.epoch = begin.epoch
-        reply.uncommittedPN = token()
-        promiseLease(Self.statedLease(in: begin))
+        promiseLease()
         member.send(reply, toRank: rank)
     }
 
@@ -99,15 +96,23 @@ extension Paxos {
         }
         counters.commits += 1
         storeCommitted(in: message) { [self] isNew in
-            if isNew {
-                // If accepting took too long, the next lease has no token. The peon must be active to
-                // acknowledge that lease and so obtain a token.
-                if state == .updating { state = .active }
-                guard refresh() else { return }
-                deferred.versionCommitted()
+            guard isNew else { return handleHeldMessages() }
+            guard refresh() else { return }
+            deferred.versionCommitted()
+            if state == .updating {
+                state = .active
+                resetLeaseTimeout()
+                resumeAsPeon()
             }
-            handleHeldMessages()
+            if deferred.hasHeld { member.delegate.atEndOfTurn(.follow) { [self] in handleHeldMessages() } }
         }
+    }
+
+    /// Wakes the requests that have waited for a commit or a lease.
+    func resumeAsPeon() {
+        wakeActiveWaiters()
+        reads.wake()
+        if isReadable() { wakeReadableWaiters() }
     }
 
     /// Whether this peon has already stored the value, by accepting it in the current round.
@@ -145,7 +150,7 @@ extension Paxos {
             return member.fail("cannot decode a value that the quorum has committed: \(error)")
         }
         let newLast = lastCommitted + UInt64(missing.count)
-        if member.isPeon { round = PaxosRound() }
+        if member.isPeon { round = PaxosRound() } else { member.notify(.otherLeaderSeen) }
         counters.stores += 1
         counters.stored.add(transaction)
         let started = environment.monotonicTime

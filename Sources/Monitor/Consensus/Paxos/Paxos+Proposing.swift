@@ -21,20 +21,11 @@ extension Paxos {
 
     private var mayBeginRound: Bool {
         if member.hasFault(.overlapRounds), isUpdating || isWriting { return true }
-        return isActive && !pace.isWaitingForLeases && !timers.pace.isRunning
+        return isActive && !timers.pace.isRunning
     }
 
     /// Lets a peer's store sync catch up.
     func slowDownForSync() { if member.isLeader { pace.slowDown(at: environment.monotonicTime) } }
-
-    /// On the leader: how long the quorum itself may have kept a request waiting, by slow rounds or an expired lease.
-    /// Timeouts for the beacons of daemons must allow for this.
-    package var requestDelay: Duration {
-        let now = environment.monotonicTime
-        let current = isUpdating || isWriting ? RoundPace.delay(ofRound: now - round.started) : .zero
-        let lapse = isLeaseValid ? .zero : now - max(leaderLeases.end, member.quorumState.since)
-        return max(pace.delay(at: now), current, lapse)
-    }
 
     private func proposePending() {
         // A member stores only one accepted, uncommitted value. A second round would overwrite the first
@@ -61,7 +52,7 @@ extension Paxos {
         let isFirst = lastCommitted == 0
         round = PaxosRound(
             proposing: isFirst ? markedAsFirst(value) : value, madeOf: isFirst ? nil : changes,
-            at: environment.monotonicTime, leaseSpan: leaseSpan)
+            at: environment.monotonicTime)
         var version = lastCommitted + 1
         if member.hasFault(.reuseVersion) { version = max(lastCommitted, 1) }
         // A committed version may already have been applied, acknowledged and copied, so it is never proposed
@@ -71,8 +62,6 @@ extension Paxos {
                 version > lastCommitted, "a new value has a new version",
                 "version \(version) would be proposed, and \(lastCommitted) is committed")
         else { return }
-        // A peon that accepts this value rejects older tokens.
-        leaderLeases.revokeGrants()
         let transaction = accepting(round.value, as: version, pn: acceptedPN)
         counters.begins += 1
         counters.begun.add(transaction)
@@ -84,7 +73,7 @@ extension Paxos {
             message.pn = acceptedPN
             member.send(message, toRank: peer)
         }
-        promiseLease(statedLease)
+        timers.leaseAck.cancel()
         timers.accept.start(after: member.tunables.acceptTimeout) { [self] in acceptTimedOut() }
         // The commit's sync makes this write durable before any peer or client relies on it.
         writer.write(transaction, sync: false) { [self] in
@@ -124,12 +113,10 @@ extension Paxos {
         }
         guard message.lastCommitted == lastCommitted, member.quorum.contains(rank) else { return }
         guard round.addAcceptance(of: rank) else { return }
-        leaderLeases.noteAcknowledgement(
-            from: rank, until: round.leaseEnd, token: message.uncommittedPN, at: environment.monotonicTime)
         commitIfAccepted()
     }
 
-    /// Commits once every member of the quorum has accepted: leases rely on that (`Paxos::handle_accept`).
+    /// Commits once every member of the quorum has accepted: reads rely on that (`Paxos::handle_accept`).
     private func commitIfAccepted() {
         var isAccepted = round.acceptedBy == member.quorum
         if member.hasFault(.commitWithMinority) { isAccepted = round.acceptedBy.contains(member.rank) }
@@ -156,7 +143,7 @@ extension Paxos {
                 "such a lease may be valid for another \(noCommitBefore - now)")
         else { return }
         timers.accept.cancel()
-        grantPeonLeases(until: round.leaseEnd)
+        leaderLeases.noteAcceptance(ofValueSent: round.started)
         commit(lastCommitted + 1, with: StoreTransaction())
     }
 
@@ -201,7 +188,7 @@ extension Paxos {
         announceCommit(version)
         let (started, now) = (round.started, environment.monotonicTime)
         pace.noteRound(from: started, to: now)
-        if member.quorum.count > 1 { resumeLeases(afterRoundOf: now - started) }
+        if member.quorum.count > 1 { renewAfterCommit() }
         round = PaxosRound()
         let result = refreshServices()
         guard result != .failed else { return }

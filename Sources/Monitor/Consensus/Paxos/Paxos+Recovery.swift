@@ -7,13 +7,11 @@ import NIOCore
 /// Recovery: before a new leader proposes, it learns which values the quorum has committed and accepted.
 extension Paxos {
     /// Starts as the leader (`leader_init`).
-    /// - Parameters:
-    ///   - noCommitBefore: the monotonic time at which the leases of earlier quorums have expired.
-    ///   - lease: the lease duration; nil for `mon_lease`.
-    func startAsLeader(noCommitBefore: Duration, lease: Duration?) {
+    /// - Parameter noCommitBefore: the monotonic time at which the leases of earlier quorums have expired.
+    func startAsLeader(noCommitBefore: Duration) {
         counters.startsAsLeader += 1
         self.noCommitBefore = noCommitBefore
-        startTerm(lease: lease)
+        startTerm()
         if member.quorum.count == 1 { recoverAlone() } else { collect(above: 0) }
     }
 
@@ -93,8 +91,7 @@ extension Paxos {
         // Ignore a late duplicate: the first `collect` has its own reply.
         guard state == .recovering || message.pn > acceptedPN else { return }
         state = .recovering
-        peonLease.giveUp()
-        peonLease.rejectTokens(before: token())
+        peonLease = PeonLease()
         resetLeaseTimeout()
         guard message.firstCommitted <= lastCommitted &+ 1 || message.firstCommitted <= 1 else {
             environment.log(

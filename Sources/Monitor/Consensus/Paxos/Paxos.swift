@@ -59,18 +59,15 @@ public final class Paxos {
     var hasUnsyncedCommit = false
     var deferred = DeferredMessages()
     let writer: PaxosWriter
+    package let reads: ReadBarrier
     let timers: Timers
 
     // Leases, see `Paxos+Lease.swift`.
-    /// The lease duration that the leader states; nil for `mon_lease`. During an election, this is the
-    /// previous quorum's value.
-    var statedLease: Duration?
     /// Nothing is committed before this time, because a lease of an earlier quorum may still hold.
     var noCommitBefore = Duration.zero
     var leasePromise = LeasePromise()
     var leaderLeases = LeaderLeases()
     var peonLease = PeonLease()
-    var silence = SilenceDetector()
     package var featureMaps = FeatureMapReports()
 
     private var waitingForActive = Waiters()
@@ -85,19 +82,19 @@ public final class Paxos {
         let commit: OneShotTimer
         /// On the leader: delays the next round while a peer catches up.
         let pace: OneShotTimer
-        /// The next heartbeat or, without short leases, the leader's next lease renewal.
-        let heartbeat: OneShotTimer
+        /// On the leader: the next lease renewal.
+        let renewal: OneShotTimer
         /// On a peon: the timeout for the leader's next message.
         let lease: OneShotTimer
 
         init(_ member: QuorumMember) {
             (collect, accept, leaseAck) = (OneShotTimer(member), OneShotTimer(member), OneShotTimer(member))
             pace = OneShotTimer(member)
-            (commit, heartbeat, lease) = (OneShotTimer(member), OneShotTimer(member), OneShotTimer(member))
+            (commit, renewal, lease) = (OneShotTimer(member), OneShotTimer(member), OneShotTimer(member))
         }
 
         func cancelAll() {
-            for timer in [collect, accept, leaseAck, commit, pace, heartbeat, lease] { timer.cancel() }
+            for timer in [collect, accept, leaseAck, commit, pace, renewal, lease] { timer.cancel() }
         }
     }
 
@@ -105,6 +102,7 @@ public final class Paxos {
         self.member = member
         environment = member.environment
         writer = PaxosWriter(member: member)
+        reads = ReadBarrier(member: member)
         timers = Timers(member)
     }
 
@@ -146,15 +144,25 @@ public final class Paxos {
     public var isUpdating: Bool { state == .updating || state == .updatingPrevious }
     public var isWriting: Bool { state == .writing || state == .writingPrevious }
 
-    /// Whether reads of the state up to `version` may be answered.
-    public func isReadable(_ version: UInt64 = 0) -> Bool {
-        guard version <= lastCommitted, lastCommitted > 0, member.isInQuorum else { return false }
-        guard state == .active || state == .updating || state == .writing else { return false }
-        return isLeaseValid
+    /// Whether this monitor has every value that an earlier quorum may have committed, or has accepted the last of them.
+    var hasRecovered: Bool {
+        lastCommitted > 0 && member.isInQuorum
+            && (state == .active || state == .updating || state == .writing)
     }
 
-    /// Whether the leader may begin a round.
-    public var isWriteable: Bool { member.isLeader && isActive && isLeaseValid }
+    /// Whether the committed state includes `version`, and is the newest in this quorum. A reply to a client also needs the
+    /// ``ReadBarrier``, because a newer quorum may exist.
+    public func isReadable(_ version: UInt64 = 0) -> Bool {
+        version <= lastCommitted && hasRecovered && isLeaseValid
+    }
+
+    /// Whether the quorum works, as far as this monitor can tell: no member is silent, or holds up a round.
+    var isMakingProgress: Bool {
+        guard isReadable(), member.peers.areMembersResponsive else { return false }
+        return isActive
+            || environment.monotonicTime - round.started
+                < max(member.tunables.silenceTimeout, pace.roundTime * 2)
+    }
 
     // MARK: Waiting
 
@@ -229,7 +237,7 @@ public final class Paxos {
             return member.bootstrap()
         }
         guard message.epoch == member.electionEpoch, !member.isLeavingQuorum else { return }
-        noteHeartbeat(message, from: rank)
+        member.peers.heard(from: rank)
         handle(message, from: rank)
     }
 
@@ -261,23 +269,17 @@ public final class Paxos {
         message.lastCommitted = lastCommitted
         message.firstCommitted = firstCommitted
         message.sentTimestamp = environment.now
-        if member.isLeader, let statedLease {
-            message.leaseLength = UInt64(clamping: statedLease.nanosecondCount)
-        }
         return message
     }
 
     // MARK: Lifecycle
 
     /// Resets the state that belongs to one quorum, when this monitor becomes a leader or a peon.
-    /// - Parameter lease: the lease duration; nil for `mon_lease`.
-    func startTerm(lease: Duration?) {
+    func startTerm() {
         timers.cancelAll()
         resetLeases()
-        statedLease = lease
         leasePromise.join(member.quorumNames, epoch: member.electionEpoch)
-        promiseLease(lease)
-        scheduleHeartbeat()
+        promiseLease()
         round = PaxosRound()
         state = .recovering
         for finisher in proposals.abandon() { finisher(.again) }
@@ -304,7 +306,8 @@ public final class Paxos {
         timers.cancelAll()
         round = PaxosRound()
         writer.dropCompletions()
-        let waiters = proposals.abandon() + waitingForActive.takeAll() + waitingForReadable.takeAll()
+        let waiters =
+            proposals.abandon() + reads.abandon() + waitingForActive.takeAll() + waitingForReadable.takeAll()
         for waiter in waiters { waiter(reason) }
     }
 }

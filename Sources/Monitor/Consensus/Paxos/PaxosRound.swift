@@ -10,17 +10,15 @@ struct PaxosRound {
     private var changes: StoreTransaction?
     private(set) var acceptedBy: Set<Int> = []
     private(set) var started = Duration.zero
-    /// When the lease expires that the peons acknowledge by accepting.
-    private(set) var leaseEnd = Duration.zero
 
     init() {}
 
     /// Starts a round on the leader.
     init(
-        proposing value: ByteBuffer, madeOf changes: StoreTransaction?, at now: Duration, leaseSpan: Duration
+        proposing value: ByteBuffer, madeOf changes: StoreTransaction?, at now: Duration
     ) {
         (self.value, self.changes) = (value, changes)
-        (started, leaseEnd) = (now, now + leaseSpan)
+        started = now
     }
 
     /// Starts a round on a peon.

@@ -6,6 +6,8 @@ import CephTypes
 /// only if the quorum can spare the monitor together with all other holders. Permits protect availability alone: to
 /// Paxos, a monitor that leaves is one that has failed.
 final class Permits: MemberComponent {
+    enum Reason { case slowDisk, repair }
+
     /// A permit expires this long after it was requested.
     private static let lifetime = Duration.seconds(2)
     /// The leader counts on a holder's absence for this long, by which time it has noticed if the holder has left.
@@ -15,7 +17,7 @@ final class Permits: MemberComponent {
 
     unowned let member: QuorumMember
     /// The action for the latest request, and since when requests of its kind were sent.
-    private var pending: (kind: PeerNotice.Kind, since: Duration, use: () -> Void)?
+    private var pending: (kind: Reason, since: Duration, use: () -> Void)?
     /// On the leader: until when each rank counts as absent, and until when its store counts as corrupt.
     private var holders: [Int: Duration] = [:]
     private var corrupt: [Int: Duration] = [:]
@@ -33,47 +35,45 @@ final class Permits: MemberComponent {
     }
 
     /// Asks the leader once. `use` runs if the permit arrives in time.
-    func request(_ kind: PeerNotice.Kind, use: @escaping () -> Void) {
+    func request(_ kind: Reason, use: @escaping () -> Void) {
         let now = environment.monotonicTime
         if member.isLeader {
             if grant(kind, to: member.rank) { use() }
-        } else if member.isPeon, paxos.peonLease.isFromCephMon {
+        } else if member.isPeon, member.mode == .foreignLeader {
             // ceph-mon grants nothing. Each rank decides for itself in a time slot of its own, which is so far from the
             // previous slot that the leader has noticed any departure.
             let slot = Int((now - member.quorumState.since) / reservation) % (2 * monmap.count)
             if slot == 2 * member.rank, paxos.isLeaseValid, grant(kind, to: member.rank) { use() }
         } else {
             pending = (kind, pending.flatMap { $0.kind == kind ? $0.since : nil } ?? now, use)
-            member.broadcast(PeerNotice(kind, time: now, epoch: member.electionEpoch))
+            member.broadcast(.permitRequest(kind, sent: now))
         }
     }
 
-    func handleRequest(_ request: PeerNotice, from rank: Int) {
-        guard member.isLeader, grant(request.kind, to: rank) else { return }
-        member.send(
-            PeerNotice(.permit, time: request.time, epoch: member.electionEpoch).message, toRank: rank)
+    func handleRequest(_ kind: Reason, sent: Duration, from rank: Int) {
+        if member.isLeader, grant(kind, to: rank) { member.send(.permit(requestSent: sent), to: rank) }
     }
 
-    func handlePermit(_ permit: PeerNotice) {
-        // The margin allows for the rounding of times in a notice.
-        let (requested, now) = (permit.time + .milliseconds(1), environment.monotonicTime)
+    func handlePermit(requestSent: Duration, epoch: UInt32) {
+        // The margin allows for the rounding of times in a message.
+        let (requested, now) = (requestSent + .milliseconds(1), environment.monotonicTime)
         guard let request = pending, requested >= request.since, now - requested < Self.lifetime,
-            !member.isInQuorum || permit.epoch == member.electionEpoch
+            !member.isInQuorum || epoch == member.electionEpoch
         else { return }
         pending = nil
         request.use()
     }
 
-    private func grant(_ kind: PeerNotice.Kind, to rank: Int) -> Bool {
+    private func grant(_ kind: Reason, to rank: Int) -> Bool {
         let now = environment.monotonicTime
         func isCurrent(_ end: Duration?) -> Bool { now < end ?? .zero }
         let staying = member.quorum.filter { !isCurrent(holders[$0]) }
-        if kind == .repairRequest {
+        if kind == .repair {
             corrupt[rank] = now + reservation
             // While rounds are slow, the two elections of a repair would stop writes for longer than the repair is worth.
             guard !member.quorum.contains(rank) || !paxos.pace.isSlow(at: now) else { return false }
-            // A stalled disk lets the lease lapse, so only a repair, which can wait, requires the lease.
-            guard paxos.isLeaseValid, staying.contains(where: { !isCurrent(corrupt[$0]) }) else {
+            // A stalled disk holds up the round, so only a repair, which can wait, requires progress.
+            guard paxos.isMakingProgress, staying.contains(where: { !isCurrent(corrupt[$0]) }) else {
                 return false
             }
         }

@@ -34,7 +34,9 @@ final class PlannedRepair: MemberComponent {
             member.tunables.selfRepair
         else { return }
         // On slow disks, the two elections of a repair would stop writes for longer than an unused block is worth.
-        guard wanted == .diverged || member.elector.diskAllowance == .zero else { return }
+        guard wanted == .diverged || environment.diskActivity.latestSync < DiskComparison.slowSync else {
+            return
+        }
         if let obstacle = environment.repairObstacle {
             if !hasReportedObstacle {
                 member.clusterLog(.error, "mon.\(member.name) cannot replace its store: \(obstacle)")
@@ -42,7 +44,7 @@ final class PlannedRepair: MemberComponent {
             hasReportedObstacle = true
             return
         }
-        member.permits.request(.repairRequest) { [unowned self] in
+        member.permits.request(.repair) { [unowned self] in
             if let wanted { member.exit(for: wanted) }
         }
     }

@@ -4,8 +4,8 @@ import MonitorStore
 /// Takes this monitor out of the quorum while its disk is stalled or far slower than those of a majority,
 /// because every commit waits for every member.
 ///
-/// Safety does not depend on this type. To Paxos and to the leases, a monitor that leaves is one that has
-/// failed: the others hold an ordinary election, and commit nothing until its lease has expired.
+/// Safety does not depend on this type. To Paxos, a monitor that leaves is one that has
+/// failed: the others hold an ordinary election.
 ///
 /// Neither can a wrong decision cost the majority for long. The monitor leaves only with a permit, and stays away
 /// only while a leader keeps confirming that its quorum can spare it (``SlowPeers``).
@@ -35,11 +35,11 @@ final class SlowDiskFailover: MemberComponent {
     /// Whether this monitor has left the quorum because of its disk, and takes no part in elections.
     var isAway: Bool { absence != nil }
 
-    /// Whether this monitor may leave if its disk is slow. A quorum with short leases includes no ceph-mon.
+    /// Whether this monitor may leave if its disk is slow. A quorum with heartbeats includes no ceph-mon.
     var isEnabled: Bool {
         member.tunables.slowDiskFailover && member.rank >= 0 && monmap.count > monmap.majority
-            && member.elector.usesShortLeases && member.rebuild == nil
-            && (!member.isInQuorum || paxos.statedLease != nil && member.quorum.count > monmap.majority)
+            && member.offeredMode == .heartbeats && member.rebuild == nil
+            && (!member.isInQuorum || member.mode == .heartbeats && member.quorum.count > monmap.majority)
     }
 
     func start() { schedule(after: Self.interval) }
@@ -75,16 +75,16 @@ final class SlowDiskFailover: MemberComponent {
             return false
         }
         guard comparison.observe(disk, at: now) else { return false }
-        let isStalled = disk.currentWrite >= member.shortLeaseLength * 3 / 4
+        let isStalled = disk.currentWrite >= member.tunables.silenceTimeout * 3 / 4
         if let time = isStalled ? disk.currentWrite : comparison.lastingSyncTime, isOutpaced(time, at: now) {
-            member.permits.request(.slowDiskRequest) { [unowned self] in
+            member.permits.request(.slowDisk) { [unowned self] in
                 if !isAway { leave(syncTime: time, at: environment.monotonicTime) }
             }
             if isAway { return false }
         }
         if now >= nextQuery {
             nextQuery = now + Self.interval
-            broadcast(.query, disk)
+            member.broadcast(.syncTimeQuery)
         }
         // A cluster with few commits would otherwise provide too few syncs.
         if isOutpaced(disk.latestSync, at: now) { testDisk(disk, ifIdleFor: Self.interval) }
@@ -103,7 +103,7 @@ final class SlowDiskFailover: MemberComponent {
         backoff.noteLeaving(at: now)
         member.notify(.steppedAside)
         member.bootstrap()
-        broadcast(.away, environment.diskActivity)
+        member.broadcast(.away(syncTime: environment.diskActivity.syncTime))
         // The log comes last, because it may be on the same disk.
         environment.log(
             0, .mon,
@@ -118,11 +118,10 @@ final class SlowDiskFailover: MemberComponent {
         guard member.tunables.slowDiskFailover else {
             return rejoin(because: "mon_slow_disk_failover is off", isNeeded: false)
         }
-        // The others need one lease to commit again, and an election. If another slow disk delays that election, a return
-        // would only start one more.
-        let slowElection = min(
-            member.elector.slowVoters.quorumDue - known.lastCovered, member.tunables.leaseAckTimeout)
-        guard now - known.lastCovered < member.shortLeaseLength + max(.seconds(1), slowElection) else {
+        // The others need an election first. If slow disks delay it, a return would only start one more, so the wait grows with each absence.
+        let timeout = min(
+            member.tunables.silenceTimeout + backoff.probation / 5, member.tunables.leaseAckTimeout)
+        guard now - known.lastCovered < timeout else {
             return rejoin(because: "the other monitors cannot spare this monitor", isNeeded: true)
         }
         let isSlow = DiskComparison.isSlow(disk.syncTime, comparedWith: known.leaderSyncTime)
@@ -130,7 +129,7 @@ final class SlowDiskFailover: MemberComponent {
         if let since = absence?.fastSince, now - since >= backoff.probation {
             return rejoin(because: "the disk has recovered", isNeeded: false)
         }
-        broadcast(.away, disk)
+        member.broadcast(.away(syncTime: disk.syncTime))
         testDisk(disk, ifIdleFor: .seconds(1))
     }
 
@@ -159,9 +158,6 @@ final class SlowDiskFailover: MemberComponent {
         member.syncDisk { [self] in isTesting = false }
     }
 
-    private func broadcast(_ kind: PeerNotice.Kind, _ disk: DiskActivity) {
-        member.broadcast(PeerNotice(kind, time: disk.syncTime, epoch: member.electionEpoch))
-    }
 }
 
 extension QuorumMember {

@@ -25,49 +25,51 @@ final class SlowPeers: MemberComponent {
         if let name = monmap.name(ofRank: rank) { reports[name] = nil }
     }
 
-    func handle(_ report: PeerNotice, from rank: Int) {
-        // During an election, the lease is that of the previous quorum.
-        guard paxos.statedLease != nil, member.isInQuorum || member.state == .electing else { return }
-        if report.kind == .query { measure(for: rank) } else { noteAbsence(report, of: rank) }
+    private var isEnabled: Bool {
+        member.mode == .heartbeats && !member.slowDisk.isAway
+            && (member.isInQuorum || member.state == .electing)
     }
 
     /// Replies with the time of a sync that begins now. An earlier, fast sync would hide that all disks have just
     /// stalled together.
-    private func measure(for rank: Int) {
+    func measure(for rank: Int) {
+        guard isEnabled else { return }
         let (disk, began) = (environment.diskActivity, environment.monotonicTime)
         // On a disk that is known to be slow, a test would only delay commits further.
-        guard !disk.wasRecentlySlow else { return send(.syncTime, disk.syncTime, to: rank) }
+        guard !disk.wasRecentlySlow else { return member.send(.syncTime(disk.syncTime), to: rank) }
         let isTesting = !askers.isEmpty
         askers.insert(rank)
         guard !isTesting else { return }
         member.syncDisk { [self] in
-            for asker in askers.sorted() { send(.syncTime, environment.monotonicTime - began, to: asker) }
+            // The peer times its writes of Paxos values, which may be megabytes, so this monitor's writes of them count too.
+            let (now, value) = (environment.monotonicTime, paxos.writer.latestSync)
+            let time = max(now - began, now - value.ended < DiskComparison.syncLifetime ? value.time : .zero)
+            for asker in askers.sorted() { member.send(.syncTime(time), to: asker) }
             askers = []
         }
     }
 
-    private func noteAbsence(_ report: PeerNotice, of rank: Int) {
-        guard let name = monmap.name(ofRank: rank) else { return }
+    func noteAbsence(of rank: Int, syncTime: Duration, epoch: UInt32) {
+        guard isEnabled, let name = monmap.name(ofRank: rank) else { return }
         let isMember = member.quorum.contains(rank)
         // A member has voted in the previous epoch, so a report from before that is outdated.
-        guard !isMember || report.epoch >= member.electionEpoch &- 1 else { return }
+        guard !isMember || epoch >= member.electionEpoch &- 1 else { return }
+        let isNew = !away.contains(rank)
         reports[name] = environment.monotonicTime
         if isMember {
             environment.log(
                 0, .mon,
-                "mon.\(name) has left because a sync takes \(report.time.inMilliseconds) ms, calling new election"
+                "mon.\(name) has left because a sync takes \(syncTime.inMilliseconds) ms, calling new election"
             )
             return member.startElection()
         }
-        // The lease lapses if another member stalls or goes silent, and the peer is then needed.
-        guard member.isLeader, paxos.isLeaseValid, member.permits.canSpare(rank, of: member.quorum) else {
+        if isNew { member.elector.decide() }
+        // If another member stalls or goes silent, the peer is needed.
+        guard member.isLeader, paxos.isMakingProgress, member.permits.canSpare(rank, of: member.quorum) else {
             return
         }
-        send(.covered, environment.diskActivity.latestSync, to: rank)
+        member.send(.covered(syncTime: environment.diskActivity.latestSync), to: rank)
         member.notify(.peerSteppedAside(name))
     }
 
-    private func send(_ kind: PeerNotice.Kind, _ time: Duration, to rank: Int) {
-        member.send(PeerNotice(kind, time: time, epoch: member.electionEpoch).message, toRank: rank)
-    }
 }

@@ -137,8 +137,7 @@ struct CommandDispatcher: MonitorComponent {
         let service = command.owner.flatMap(monitor.serviceSet.service(ofKind:))
         if mustWaitForQuorum(command, request) { return monitor.settle(request) { .retry(.whenInQuorum) } }
         guard let service else { return monitor.settle(request) { try command.handler(nil, call) } }
-        // Only the leader decides on a write, so forward it without waiting for a lease: under continuous
-        // commits a peon may have none for a long time. A request that was forwarded before may already have
+        // Only the leader decides on a write, so forward it at once. A request that was forwarded before may already have
         // been executed, so it waits until this monitor is up to date.
         if command.kind == .write, monitor.isPeon, request.number == nil {
             return monitor.settle(request) { .forward }

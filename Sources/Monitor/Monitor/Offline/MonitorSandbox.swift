@@ -146,7 +146,7 @@ package final class MonitorSandbox {
         // The extra day outlasts the grace that laggy OSDs get.
         let interval = min(max(service.settings.downOutInterval, 0), 1 << 24) + 86400
         environment.now = environment.now.advanced(by: .seconds(interval))
-        try commit { if service.timeouts.markDownOSDsOut() { service.proposeNow() } }
+        try commit { if service.timeouts.markDownOSDsOut(after: .seconds(interval)) { service.proposeNow() } }
     }
 
     private func commit(_ change: () -> Void) throws {

@@ -24,6 +24,7 @@ extension Monitor: ConsensusDelegate {
         case .restarted(let hadQuorum):
             if hadQuorum { sessionTable.scheduleOutOfQuorumCheck() }
             for service in services { service.restart() }
+        case .otherLeaderSeen: for service in services { service.forgetBeacons() }
         case .fullSyncStarted: forwarder.fullSyncStarted()
         case .storeSynced: reload()
         case .moving(let old, let new): formerAddressKeeper.keep(old, insteadOf: new)
@@ -46,7 +47,9 @@ extension Monitor: ConsensusDelegate {
         for service in services where service !== monMapService { service.activate() }
         gate.wakeQuorumWaiters(.ready)
         paxos.waitForActive { [self] reason in
-            if reason == .ready { forwarder.resendRouted() }
+            guard reason == .ready else { return }
+            forwarder.resendRouted()
+            serviceSet.runMissedTick()
         }
     }
 

@@ -21,7 +21,8 @@ extension Monitor {
     public var electionEpoch: UInt32 { member.electionEpoch }
     /// The monotonic time at which the quorum was formed.
     public var quorumSince: Duration { member.quorumState.since }
-    public var leaderSince: UTime { member.quorumState.leaderSince }
+    package var quorumTime: Duration { member.quorumTime }
+    package var agreedTime: ClosedRange<UTime>? { member.timeCheck.agreedTime }
     /// The feature bits that every member's connection has.
     public var quorumConnectionFeatures: CephFeatures { member.quorumState.terms.features }
     public var quorumMonFeatures: MonFeatures { member.quorumState.terms.monFeatures }

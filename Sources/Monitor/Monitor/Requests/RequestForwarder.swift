@@ -244,5 +244,7 @@ final class RequestForwarder: MonitorComponent {
 extension Request {
     /// Whether a second run would repeat the request's effect. All other messages run again after an election, as in Ceph: their
     /// handlers recognize a change that is committed, and send the reply that the old leader owed.
-    fileprivate var runsOnlyOnce: Bool { command != nil || message.body is MLog }
+    fileprivate var runsOnlyOnce: Bool {
+        command != nil || message.body is MMonCommand || message.body is MLog
+    }
 }

@@ -33,16 +33,50 @@ final class RequestGate: MonitorComponent {
     ) {
         if let command = request.command { monitor.turns.begin(.command(command.arguments.prefix)) }
         settle(request, service) {
-            guard service.isReadable(version) else {
+            // Only the leader times beacons, and a slow commit must not hold them up on the way.
+            if monitor.isPeon, request.isBeacon { return .forward }
+            request.readTicket = paxos.reads.ticket(
+                renewing: request.readTicket, needsMajority: request.needsCurrentState)
+            // The commit of a write confirms the quorum by itself.
+            let isWrite = request.command?.command.kind == .write && monitor.isLeader
+            guard let ticket = request.readTicket, isWrite ? paxos.isReadable() : paxos.reads.admits(ticket)
+            else {
+                paxos.reads.wait(for: request.readTicket) { [self] reason in
+                    if reason != .cancelled { monitor.redispatch(request) }
+                }
+                return .later
+            }
+            guard service.hasCommitted(version) else {
                 return service.isBehind(request, version) ?? .retry(.whenReadable(service, version))
             }
             if let outcome = try read() { return outcome }
             if monitor.forwarder.answerIfApplied(request) { return .replied }
             guard monitor.isLeader else { return .forward }
             guard service.isWriteable else { return .retry(.whenWriteable(service)) }
-            guard try service.mayChange(request) else { return .later }
-            return try service.change(request, change)
+            return try confirming(request, ticket) {
+                try service.mayChange(request) ? service.change(request, change) : .later
+            }
         }
+    }
+
+    /// Holds back the reply of a write that commits nothing, because that reply is a read.
+    private func confirming(_ request: Request, _ ticket: ReadTicket, _ handle: () throws -> RequestOutcome)
+        throws -> RequestOutcome
+    {
+        guard !paxos.reads.admits(ticket) else { return try handle() }
+        let reply: CommandReply
+        do {
+            let outcome = try handle()
+            guard case .reply(let immediate) = outcome else { return outcome }
+            reply = immediate
+        } catch let refusal as CommandError {
+            reply = CommandReply(refusal)
+        }
+        paxos.reads.wait(for: ticket) { [self] reason in
+            if reason == .ready { monitor.reply(to: request, reply) }
+            if reason == .again { monitor.redispatch(request) }
+        }
+        return .later
     }
 
     /// Runs a handler and acts on its outcome: replies, forwards, retries or proposes.
@@ -129,5 +163,18 @@ final class RequestGate: MonitorComponent {
             service?.whenCommitted(again)
             service?.proposeWhenDue()
         }
+    }
+}
+
+extension Request {
+    /// Whether the sender takes the reply for the newest state. The reports of OSDs and monitors name the version that they need.
+    fileprivate var needsCurrentState: Bool {
+        command != nil || session.name.type != .osd && session.name.type != .mon
+            || message.body.messageType == MMonGetVersion.type
+    }
+
+    fileprivate var isBeacon: Bool {
+        command == nil
+            && [MMDSBeacon.type, MMgrBeacon.type, MNVMeofGwBeacon.type].contains(message.body.messageType)
     }
 }

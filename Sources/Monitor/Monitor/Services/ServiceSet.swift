@@ -35,6 +35,7 @@ final class ServiceSet: MonitorComponent {
     /// The types of `all`, in the same order.
     private var kinds: [ObjectIdentifier] = []
     private var mustBootstrap = false
+    private var isTickDue = false
 
     init(monitor: Monitor) { self.monitor = monitor }
 
@@ -80,6 +81,14 @@ final class ServiceSet: MonitorComponent {
 
     /// Makes the refresh in progress end the quorum, because the monmap has changed.
     func requestBootstrap() { mustBootstrap = true }
+
+    /// A tick that falls into an election runs after it. Elections that recur at the tick interval would otherwise prevent every tick.
+    func tickWhenActive() {
+        isTickDue = !monitor.isInQuorum || paxos.state == .recovering
+        if !isTickDue { tick() }
+    }
+
+    func runMissedTick() { if isTickDue { tickWhenActive() } }
 
     func tick() {
         for service in all {

@@ -8,8 +8,8 @@ final class DaemonStore {
         case none
         /// The store turned out to be corrupt, for this reason.
         case corrupt(String)
-        /// A part of the store that the monitor has not needed is unreadable.
-        case partlyUnreadable
+        /// A part of the store that the monitor has not needed is unreadable, for this reason.
+        case partlyUnreadable(String)
         /// The repair of a partly unreadable store made no progress, so the monitor runs on that store.
         case postponed
         /// The store was read completely after all, so the error has passed.
@@ -22,6 +22,8 @@ final class DaemonStore {
     /// Set if this run only copies a peer's store.
     let repair: SelfRepair?
     let handover: Handover
+    /// The corruption that the start found in a table, if the monitor runs on its store until it has a permit to replace it.
+    private(set) var badTable: String?
     private let files: RepairFiles
     private let name: String
 
@@ -30,12 +32,13 @@ final class DaemonStore {
         self.handover = handover
         do {
             if case .corrupt(let cause) = handover { throw StoreError(.corruption, cause) }
-            if case .partlyUnreadable = handover {
-                throw StoreVerification.BadTable(description: "it could not be read for a peer's copy")
+            if case .partlyUnreadable(let cause) = handover {
+                throw StoreVerification.BadTable(description: cause)
             }
             let tableTime =
                 if case .postponed = handover { Duration.zero } else { StoreVerification.tableTime }
-            (database, repair) = (try Self.open(configuration, files, tableTime: tableTime, log), nil)
+            let opened = try Self.openDespiteBadTable(configuration, files, tableTime: tableTime, log)
+            (database, repair, badTable) = (opened.store, nil, opened.badTable)
         } catch let error as StoreVerification.BadTable {
             let repair = try SelfRepair(
                 of: configuration, cause: error.description, canGoBack: !configuration.commandLine.forceSync)
@@ -43,6 +46,23 @@ final class DaemonStore {
         } catch let error as StoreError where error.kind == .corruption {
             let repair = try SelfRepair(of: configuration, cause: error.description, canGoBack: false)
             (database, self.repair) = (repair.store, repair)
+        }
+    }
+
+    /// The quorum may need this monitor, and other stores may have bad tables too, so the repair waits for a permit.
+    private static func openDespiteBadTable(
+        _ configuration: DaemonConfiguration, _ files: RepairFiles, tableTime: Duration, _ log: FileLog
+    )
+        throws -> (store: GuardedStore, badTable: String?)
+    {
+        do {
+            return (try open(configuration, files, tableTime: tableTime, log), nil)
+        } catch let error as StoreVerification.BadTable
+            where !configuration.commandLine.forceSync && SelfRepair.isPossible(configuration, files)
+        {
+            // An engine may refuse to open a store with that table.
+            guard let store = try? open(configuration, files, tableTime: .zero, log) else { throw error }
+            return (store, error.description)
         }
     }
 
@@ -91,7 +111,9 @@ final class DaemonStore {
             throw UsageError(
                 "cannot close \(database.path) for self-repair: it is still in use; start the monitor again")
         }
-        if change == .partlyUnreadable, corruption == nil { return .partlyUnreadable }
+        if change == .partlyUnreadable, corruption == nil {
+            return .partlyUnreadable(badTable ?? "it could not be read for a peer's copy")
+        }
         guard let repair else { return .corrupt((corruption ?? Self.divergence(files)).description) }
         if change == .rebuilt, corruption == nil { return .repaired(try repair.finish(for: name)) }
         repair.abandon()

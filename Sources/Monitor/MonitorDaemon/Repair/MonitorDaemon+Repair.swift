@@ -23,6 +23,12 @@ extension MonitorDaemon {
                 level: -1)
             monitor.member.postponeRepair()
         }
+        if let cause = daemonStore.badTable {
+            log.note(
+                "the store is corrupt: \(cause). Self-repair begins when the quorum can spare this monitor",
+                level: -1)
+            monitor.member.planRepair()
+        }
         if case .intact = daemonStore.handover { log.note("the store is readable again, and intact") }
         guard let repair = daemonStore.repair else { return }
         log.note(

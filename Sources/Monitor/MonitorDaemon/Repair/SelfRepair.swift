@@ -41,6 +41,10 @@ final class SelfRepair {
         (self.cause, self.files, self.lock, store) = (cause, files, lock, GuardedStore(empty, witness: nil))
     }
 
+    static func isPossible(_ configuration: DaemonConfiguration, _ files: RepairFiles) -> Bool {
+        (try? monMap(for: configuration, files) { UsageError($0) }) != nil
+    }
+
     private static func monMap(
         for configuration: DaemonConfiguration, _ files: RepairFiles, refusal: (String) -> UsageError
     ) throws -> MonMap {

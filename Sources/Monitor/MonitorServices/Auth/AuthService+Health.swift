@@ -5,6 +5,17 @@ extension AuthService {
     func health(of keys: KeyServerData) -> HealthCheckMap {
         var checks = weakCiphers(of: keys)
         checks.merge(badCaps(of: keys))
+        let created = newestServiceKey(of: keys)
+        if let now = context.agreedTime?.upperBound,
+            created.since(now).inSeconds > policy.serviceTicketLifetime
+        {
+            checks.add(
+                "AUTH_KEYS_FROM_FUTURE", .warning,
+                "the rotating service keys were created by a clock that was ahead", count: 1,
+                detail: [
+                    "the newest key is from \(created), and no key rotates before then; check the monitors' clocks"
+                ])
+        }
         return checks
     }
 

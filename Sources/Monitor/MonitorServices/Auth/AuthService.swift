@@ -211,7 +211,7 @@ public final class AuthService: ServiceState, PaxosService {
 
     public func tick() {
         guard isWriteable else { return }
-        let rotated = rotateIfDue()
+        let rotated = context.agreedTime != nil && rotateIfDue()
         let extended = extendGlobalIDsIfDue()
         var replaced = false
         do {
@@ -234,12 +234,23 @@ public final class AuthService: ServiceState, PaxosService {
         tick()
     }
 
+    /// The time by which service keys rotate. If the clocks are tied, the earlier one counts, unless it precedes the newest key.
+    var rotationTime: UTime {
+        guard let agreed = context.agreedTime else { return environment.now }
+        return newestServiceKey(of: state.keys) <= agreed.lowerBound ? agreed.lowerBound : agreed.upperBound
+    }
+
+    /// When the newest service key was created.
+    func newestServiceKey(of keys: KeyServerData) -> UTime {
+        keys.rotatingSecrets.values.compactMap { $0.next?.key.created }.max() ?? .zero
+    }
+
     /// Rotates the service keys that are about to expire (`check_rotate`).
     @discardableResult
     private func rotateIfDue() -> Bool {
         var random = random
         let server = KeyServer(data: pendingKeys, keyring: keyring, ciphers: ciphers)
-        guard let update = server.rotatingUpdate(now: environment.now, policy: policy, using: &random) else {
+        guard let update = server.rotatingUpdate(now: rotationTime, policy: policy, using: &random) else {
             return false
         }
         do {

@@ -52,7 +52,9 @@ struct KeyRotationCommands: AuthCommands {
             kept.rotatingSecrets.filter { $0.key == EntityType.auth.rawValue }.map { ($0.key, $0.value) })
         var random = service.random
         let server = KeyServer(data: kept, keyring: service.keyring, ciphers: service.ciphers)
-        guard let update = server.rotatingUpdate(now: environment.now, policy: service.policy, using: &random)
+        guard
+            let update = server.rotatingUpdate(
+                now: service.rotationTime, policy: service.policy, using: &random)
         else {
             return
         }

@@ -75,6 +75,8 @@ public protocol PaxosService: ServiceState {
     func onActive()
     /// Called when the monitor leaves the quorum (`on_restart`).
     func onRestart()
+    /// Drops the times of beacons, because another leader may have received newer ones.
+    func forgetBeacons()
     func onShutdown()
     /// Called every `mon_tick_interval` on the leader.
     func tick()
@@ -137,6 +139,7 @@ extension PaxosService {
     public func encodeTrimExtra(into transaction: inout StoreTransaction, first: UInt64) throws {}
     public func onActive() {}
     public func onRestart() {}
+    public func forgetBeacons() {}
     public func onShutdown() {}
     public func tick() {}
     public func tickAsMember() {}
@@ -156,11 +159,12 @@ extension PaxosService {
 }
 
 extension PaxosService {
-    /// Whether the service's state may be read at `version` or later. A service without an initial state is
-    /// readable, and empty, before its first version.
-    public func isReadable(_ version: UInt64 = 0) -> Bool {
-        if lastCommitted == 0 { return !hasInitialState && paxos.isReadable() }
-        return version <= lastCommitted && paxos.isReadable()
+    /// Whether the service's state may be read at `version` or later.
+    public func isReadable(_ version: UInt64 = 0) -> Bool { hasCommitted(version) && paxos.isReadable() }
+
+    /// A service without an initial state is complete, and empty, before its first version.
+    package func hasCommitted(_ version: UInt64) -> Bool {
+        lastCommitted == 0 ? !hasInitialState : version <= lastCommitted
     }
 
     /// Updates the service at startup and after each commit that touched its prefix.

@@ -17,7 +17,10 @@ package protocol QuorumView: AnyObject {
     var leader: Int { get }
     var electionEpoch: UInt32 { get }
     var quorumSince: Duration { get }
-    var leaderSince: UTime { get }
+    /// The time that this monitor has spent running in a quorum.
+    var quorumTime: Duration { get }
+    /// On the leader: the earliest and latest time of day that the members' clocks support; nil until they are compared.
+    var agreedTime: ClosedRange<UTime>? { get }
     var quorumConnectionFeatures: CephFeatures { get }
     var quorumMonFeatures: MonFeatures { get }
     var automaticFeatures: MonFeatures { get }

@@ -27,10 +27,10 @@ extension HealthService {
             do throws(ConfigValueError) {
                 let seconds = try Timespan.seconds(text, wraps: false)
                 guard seconds != 0 else { throw ConfigValueError("timespan = 0") }
-                guard seconds <= Int64(UInt32.max - environment.now.seconds) else {
+                guard seconds <= Int64(UInt32.max - context.latestNow.seconds) else {
                     throw ConfigValueError("it ends after the year 2106")
                 }
-                mute.expires = environment.now.advanced(by: .seconds(seconds))
+                mute.expires = context.latestNow.advanced(by: .seconds(seconds))
             } catch {
                 throw CommandError(.invalid, "invalid duration: \(text) (\(error.description))")
             }

@@ -159,7 +159,7 @@ public final class HealthService: ServiceState, PaxosService {
 
     /// Ends mutes that have expired, or whose check went away or grew.
     private func checkMutes() -> Bool {
-        let (before, checks, now) = (pendingMutes, report.checks.checks, environment.now)
+        let (before, checks, now) = (pendingMutes, report.checks.checks, context.earliestNow)
         for (code, mute) in before {
             if let reason = mute.reasonToEnd(now: now, check: checks[code]) {
                 context.clusterLog(.info, "Health alert mute \(code) cleared (\(reason))")

@@ -46,7 +46,7 @@ extension MDSMapService {
 
     private func note(_ beacon: MMDSBeacon) {
         lastBeacons[beacon.globalID] = Beacon(
-            time: environment.monotonicTime, sequence: beacon.sequence)
+            time: context.quorumTime, sequence: beacon.sequence)
     }
 
     private func acknowledge(_ beacon: MMDSBeacon, epoch: UInt32, _ request: Request) {
@@ -223,7 +223,7 @@ extension MDSMapService {
 
 extension FSMap {
     /// The epoch of the map that an MDS has to know.
-    fileprivate func effectiveEpoch(of gid: UInt64) -> UInt32? {
+    package func effectiveEpoch(of gid: UInt64) -> UInt32? {
         guard let fscid = roles[gid] else { return nil }
         return fscid == MDSInfo.none ? standbyEpochs[gid] : filesystems[fscid]?.mdsMap.epoch
     }

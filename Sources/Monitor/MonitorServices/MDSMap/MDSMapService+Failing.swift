@@ -7,7 +7,7 @@ extension MDSMapService {
     /// Blocklists an MDS, so that it cannot write for a while.
     /// - Returns: the epoch of the OSD map with the entry.
     func blocklist(_ info: MDSInfo) -> UInt32 {
-        let until = environment.now.advanced(by: settings.blocklistInterval)
+        let until = context.latestNow.advanced(by: settings.blocklistInterval)
         return osdMaps.blocklist(info.addresses, until: until)
     }
 

@@ -16,7 +16,6 @@ extension MDSMapService {
         for fscid in pending.filesystems.keys where promoteStandbys(in: fscid) { work.isChanged = true }
         if work.changesOSDMap { osdMaps.proposeNow() }
         if work.isChanged { proposeNow() }
-        lastTick = environment.monotonicTime
     }
 
     /// The changes that a tick has made.
@@ -34,8 +33,7 @@ extension MDSMapService {
 
     /// Marks MDS daemons with overdue beacons as laggy, and replaces them.
     private func checkBeacons(_ work: inout TickWork) {
-        let now = environment.monotonicTime
-        resetTimeoutsAfterDelay(at: now)
+        let now = context.quorumTime
         for gid in pending.roles.keys where !lastBeacons.contains(gid) {
             lastBeacons[gid] = Beacon(time: now, sequence: 0)
         }
@@ -51,13 +49,6 @@ extension MDSMapService {
         for info in silent { replaceSilent(info.globalID, &work) }
     }
 
-    /// After a long time without a tick (a slow election or a slow host), no MDS counts as laggy yet.
-    private func resetTimeoutsAfterDelay(at now: Duration) {
-        guard let lastTick, now - lastTick > settings.beaconGrace - settings.beaconInterval else { return }
-        environment.log(1, .mon, "mds: resetting beacon timeouts: no tick for \(now - lastTick)")
-        for gid in lastBeacons.keys { lastBeacons[gid]?.time = now }
-    }
-
     /// Whether any MDS has sent a beacon recently. If none has, the fault may be the monitor's.
     private func hasRecentBeacon(at now: Duration) -> Bool {
         let latest = lastBeacons.values.map(\.time).max() ?? .zero
@@ -67,11 +58,11 @@ extension MDSMapService {
     private func silentDaemons(at now: Duration) -> [MDSInfo] {
         // An MDS may be connected to a monitor that is outside the quorum now.
         let isMonitorDown = context.quorum.count < context.monmap.count
-        let isNewQuorum = now - context.quorumSince < settings.beaconMonitorDownGrace
+        let isNewQuorum = environment.monotonicTime - context.quorumSince < settings.beaconMonitorDownGrace
         let grace =
             isMonitorDown || isNewQuorum
             ? max(settings.beaconGrace, settings.beaconMonitorDownGrace) : settings.beaconGrace
-        return lastBeacons.filter { now - $0.value.time >= grace + paxos.requestDelay }.keys
+        return lastBeacons.filter { now - $0.value.time >= grace }.keys
             .compactMap { pending.info(ofGID: $0) }
     }
 

@@ -38,7 +38,6 @@ public final class MDSMapService: ServiceState, PaxosService {
 
     // The last beacon of each MDS. Known to the leader only, and not stored.
     var lastBeacons: CephMap<UInt64, Beacon> = [:]
-    var lastTick: Duration?
 
     var settings: MDSMapSettings { MDSMapSettings(options: context.options) }
 
@@ -224,8 +223,5 @@ public final class MDSMapService: ServiceState, PaxosService {
         if context.isLeader { context.clusterLog(.debug, "fsmap \(map.summary)") }
     }
 
-    public func onRestart() {
-        lastTick = environment.monotonicTime
-        lastBeacons = [:]
-    }
+    public func forgetBeacons() { lastBeacons = [:] }
 }

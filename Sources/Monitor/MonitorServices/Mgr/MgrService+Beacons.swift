@@ -24,7 +24,7 @@ extension MgrService {
             context.clusterLog(.debug, "Standby manager daemon \(beacon.name) restarted")
             dropStandby(old.key)
         }
-        lastBeacons[beacon.gid] = environment.monotonicTime
+        lastBeacons[beacon.gid] = context.quorumTime
         if pending.activeGID == beacon.gid {
             updateActive(beacon)
         } else if beacon.isAvailable {

@@ -12,18 +12,12 @@ extension MgrService {
     /// Drops the managers whose beacons are overdue (`mon_mgr_beacon_grace`).
     public func tick() {
         guard isWriteable else { return }
-        let now = environment.monotonicTime
+        let now = context.quorumTime
         let grace = context.options.duration(.mon_mgr_beacon_grace)
-        let period = context.options.duration(.mgr_tick_period)
-        if let lastTick, now - lastTick > grace - period {
-            // The delay was caused by this monitor or by a long election, not by the managers.
-            for gid in lastBeacons.keys { lastBeacons[gid] = now }
-        }
-        lastTick = now
         // A manager that has not sent a beacon to this leader gets its grace from now on.
         let managers = pending.standbys.keys + (pending.activeGID == 0 ? [] : [pending.activeGID])
         for gid in managers where lastBeacons[gid] == nil { lastBeacons[gid] = now }
-        let silent = managers.filter { (lastBeacons[$0] ?? now) < now - grace - paxos.requestDelay }
+        let silent = managers.filter { context.isOverdue(since: lastBeacons[$0] ?? now, grace: grace) }
 
         let before = pending
         for gid in silent where pending.standbys.contains(gid) { dropStandby(gid) }
@@ -76,7 +70,7 @@ extension MgrService {
     func dropActive() {
         lastBeacons[pending.activeGID] = nil
         let interval = context.options.float(.mon_mgr_blocklist_interval)
-        let until = environment.now.advanced(by: Duration(seconds: interval))
+        let until = context.latestNow.advanced(by: Duration(seconds: interval))
         let epoch = osdMapService.blocklist(pending.activeAddresses, until: until)
         for client in pending.clients { osdMapService.blocklist(client.addresses, until: until) }
         pendingMetadataRemovals.insert(pending.activeName)

@@ -32,7 +32,6 @@ public final class MgrService: ServiceState, PaxosService {
     // Known to the leader only.
     /// When each manager last sent a beacon, by global id.
     var lastBeacons: [UInt64: Duration] = [:]
-    var lastTick: Duration?
     /// Since when no manager has been available.
     private(set) var inactiveSince: UTime?
     private(set) var hasEverHadManager = false
@@ -163,10 +162,7 @@ public final class MgrService: ServiceState, PaxosService {
         proposeWhenDue()
     }
 
-    public func onRestart() {
-        lastBeacons = [:]
-        lastTick = environment.monotonicTime
-    }
+    public func forgetBeacons() { lastBeacons = [:] }
 
     public func onShutdown() { cancelDigests() }
 

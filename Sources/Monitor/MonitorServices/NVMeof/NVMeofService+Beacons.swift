@@ -6,6 +6,15 @@ import CephTypes
 extension NVMeofService {
     public func handles(_ message: any CephMessage) -> Bool { message is MNVMeofGwBeacon }
 
+    /// Notes the beacon of a serving gateway at once, because ``prepare(_:)`` may have to wait for slow commits.
+    public func preprocess(_ request: Request) -> Bool {
+        guard let beacon = request.message.body as? MNVMeofGwBeacon, mayShutClientsOut(request.session),
+            leaderStates[GatewayID(group: beacon.group, name: beacon.gateway)]?.lastBeacon != nil
+        else { return false }
+        watch(beacon) { $0.lastBeacon = context.quorumTime }
+        return false
+    }
+
     public func prepare(_ request: Request) throws -> RequestOutcome {
         guard let beacon = request.message.body as? MNVMeofGwBeacon, hasInitialState,
             mayShutClientsOut(request.session)
@@ -78,7 +87,7 @@ extension NVMeofService {
         pending.groups[key]?.gateways[name]?.administration.subsystemChanges = NVMeofSubsystemChanges()
         setAddress(Self.address(of: request.session), of: gatewayID)
         watch(beacon) {
-            $0.lastBeacon = environment.monotonicTime
+            $0.lastBeacon = context.quorumTime
             // Subsystems of a starting gateway are not kept, so later differences would have no basis.
             let isEmpty = beacon.isDifferential && beacon.subsystems.isEmpty
             $0.sequence = isEmpty ? BeaconSequence(emptyAt: beacon.sequence) : BeaconSequence()
@@ -130,7 +139,7 @@ extension NVMeofService {
         _ availability: NVMeofGateway.Availability, of beacon: MNVMeofGwBeacon, at gatewayID: GatewayID
     ) {
         if availability == .available {
-            watch(beacon) { $0.lastBeacon = environment.monotonicTime }
+            watch(beacon) { $0.lastBeacon = context.quorumTime }
             if pending.groups[gatewayID.group]?.gateways[gatewayID.name]?.availability != .available {
                 let time = environment.monotonicTime + context.options.duration(.mon_nvmeofgw_failback_delay)
                 watch(beacon) { $0.failbackAfter = time }

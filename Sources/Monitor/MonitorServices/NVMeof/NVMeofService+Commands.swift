@@ -108,7 +108,7 @@ extension NVMeofService {
             change.beginDeletion(of: name)
         }
         leaderStates[gatewayID, default: LeaderState()].lastBeacon = nil
-        leaderStates[gatewayID]?.beganDeletion = environment.monotonicTime
+        leaderStates[gatewayID]?.beganDeletion = context.quorumTime
     }
 
     private func set(isDisabled: Bool, _ call: CommandCall, _ key: GroupKey) throws {

@@ -4,26 +4,14 @@ import CephTypes
 /// The leader's periodic work.
 extension NVMeofService {
     public func onRestart() {
-        (leaderStates, failoversSuspendedUntil, lastTick) = ([:], [:], nil)
-        pending = NVMeofMap()
+        (failoversSuspendedUntil, pending, isNewQuorum) = ([:], NVMeofMap(), true)
     }
+
+    public func forgetBeacons() { leaderStates = [:] }
 
     public func onActive() {
         guard context.isLeader, hasInitialState else { return }
-        // A new leader starts the grace periods of serving gateways and of deletions again.
-        let now = environment.monotonicTime
-        for (key, group) in map.groups {
-            for (name, gateway) in group.gateways {
-                let gatewayID = GatewayID(group: key, name: name)
-                guard leaderStates[gatewayID] == nil else { continue }
-                if gateway.availability == .available {
-                    leaderStates[gatewayID] = LeaderState(lastBeacon: now)
-                }
-                if gateway.availability == .deleting {
-                    leaderStates[gatewayID] = LeaderState(beganDeletion: now)
-                }
-            }
-        }
+        if isNewQuorum { resumeGracePeriods() }
         // Enable differential beacons once all monitors support them, unless an operator has decided.
         let knowsDifferences = context.monmap.requiredFeatures.contains(.nvmeofBeaconDiff)
         guard isWriteable, lastCommitted > 0, knowsDifferences, pending.decidedOnDifferences == 0 else {
@@ -33,19 +21,28 @@ extension NVMeofService {
         proposeNow()
     }
 
+    /// Continues the grace periods of serving gateways and of deletions, and starts those that this leader has not seen.
+    private func resumeGracePeriods() {
+        let (known, now) = (leaderStates, context.quorumTime)
+        (leaderStates, isNewQuorum) = ([:], false)
+        for (key, group) in map.groups {
+            for (name, gateway) in group.gateways {
+                let id = GatewayID(group: key, name: name)
+                if gateway.availability == .available {
+                    leaderStates[id] = LeaderState(lastBeacon: known[id]?.lastBeacon ?? now)
+                }
+                if gateway.availability == .deleting {
+                    leaderStates[id] = LeaderState(beganDeletion: known[id]?.beganDeletion ?? now)
+                }
+            }
+        }
+    }
+
     public func tick() {
         guard isWriteable, hasInitialState else { return }
         // A failover blocklists the gateway's clients.
         let osdMaps = context.service(OSDMapService.self)
         guard osdMaps.isWriteable else { return repeatTick(whenWriteable: osdMaps) }
-        let now = environment.monotonicTime
-        if let lastTick, now - lastTick > context.options.duration(.mon_tick_interval) * 2 {
-            // The delay was caused by this monitor or by a long election, not by the gateways.
-            for gatewayID in leaderStates.keys where leaderStates[gatewayID]?.lastBeacon != nil {
-                leaderStates[gatewayID]?.lastBeacon = now
-            }
-        }
-        lastTick = now
         let before = pending
         dropSilentGateways()
         for key in pending.groups.keys {
@@ -60,12 +57,14 @@ extension NVMeofService {
     /// Fails over the gateways that have sent no beacon for `mon_nvmeofgw_beacon_grace`.
     func dropSilentGateways() {
         let now = environment.monotonicTime
-        let grace = context.options.duration(.mon_nvmeofgw_beacon_grace) + paxos.requestDelay
+        let grace = context.options.duration(.mon_nvmeofgw_beacon_grace)
         for (key, group) in pending.groups {
             for name in group.gateways.keys {
                 let gatewayID = GatewayID(group: key, name: name)
-                guard let last = leaderStates[gatewayID]?.lastBeacon, now - last > grace else { continue }
-                environment.log(1, .mon, "nvmeofgw: no beacon from \(name) for \(now - last)")
+                guard let last = leaderStates[gatewayID]?.lastBeacon,
+                    context.isOverdue(since: last, grace: grace)
+                else { continue }
+                environment.log(1, .mon, "nvmeofgw: no beacon from \(name) for \(context.quorumTime - last)")
                 leaderStates[gatewayID]?.lastBeacon = nil
                 leaderStates[gatewayID]?.wentDown = now
                 leaderStates[gatewayID]?.sequence = BeaconSequence()
@@ -86,7 +85,7 @@ extension NVMeofService {
                     down.append("NVMeoF Gateway '\(name)' is unavailable.")
                 } else if gateway.availability == .deleting,
                     let began = leaderStates[GatewayID(group: key, name: name)]?.beganDeletion,
-                    environment.monotonicTime - began > grace
+                    context.quorumTime - began > grace
                 {
                     deleting.append("NVMeoF Gateway '\(name)' is in deleting state.")
                 }

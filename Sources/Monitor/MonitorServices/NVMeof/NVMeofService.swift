@@ -30,10 +30,11 @@ public final class NVMeofService: ServiceState, PaxosService {
     /// The committed map.
     public private(set) var map = NVMeofMap()
     var pending = NVMeofMap()
+    /// Whether ``leaderStates`` has yet to be matched with the map after an election.
+    var isNewQuorum = false
     var leaderStates: [GatewayID: LeaderState] = [:]
     /// For each gateway group, the time until which failovers are suspended.
     var failoversSuspendedUntil: [GroupKey: Duration] = [:]
-    var lastTick: Duration?
 
     public static var commands: [Command] { gatewayCommands }
 
@@ -92,7 +93,7 @@ public final class NVMeofService: ServiceState, PaxosService {
     @discardableResult
     func change<R>(_ key: GroupKey, _ body: (inout NVMeofGroupChange) throws -> R) rethrows -> R {
         let osdMaps = context.service(OSDMapService.self)
-        let now = environment.now
+        let now = context.latestNow
         let seconds: Double = context.options.float(.mon_osd_blocklist_default_expire)
         var change = NVMeofGroupChange(
             gateways: pending.groups[key]?.gateways ?? [:], timers: pending.timers[key]?.gateways ?? [:],

@@ -23,6 +23,6 @@ extension OSDMapService {
     }
 
     func expireBlocklist() -> Bool {
-        pending.expireBlocklist(of: map, at: environment.now)
+        pending.expireBlocklist(of: map, at: context.earliestNow)
     }
 }

@@ -241,11 +241,12 @@ public final class OSDMapService: ServiceState, PaxosService {
 
     public func tickAsMember() { failures.resubmitReports() }
 
+    public func forgetBeacons() { timeouts.forgetBeacons() }
+
     public func onRestart() {
         encoder.onRestart()
         overrides.onRestart()
         history.onRestart()
-        timeouts.onRestart()
         stretch.onRestart()
         storeGuard.forgetNewerOSDs()
         publisher.dropCachedMessages()

@@ -14,6 +14,7 @@ public final class Request {
     package let epoch: UInt32
     /// The number that identifies the request to the leader and in Paxos values.
     package var number: UInt64?
+    package var readTicket: ReadTicket?
     /// Whether the request was forwarded to a leader.
     package var isForwarded = false
     /// On the leader: whether the Paxos value carries the reply, which the forwarding peon then sends itself.

@@ -32,7 +32,7 @@ import Testing
         let managers = monitor.service(MgrService.self)
         try monitor.startManager(named: "x")
         try #require(managers.map.activeName == "x")
-        managers.lastBeacons[managers.map.activeGID] = environment.monotonicTime - .seconds(silence)
+        managers.lastBeacons[managers.map.activeGID] = managers.context.quorumTime - .seconds(silence)
         try monitor.tickDuringOSDMapProposal()
         #expect((managers.map.activeGID == 0) == isDropped)
     }
@@ -40,7 +40,7 @@ import Testing
     @Test func `A silent MDS is removed as soon as the osdmap is writeable`() throws {
         let cluster = try FileSystemCluster()
         for number: UInt64 in [11, 12] { try cluster.beacon(try cluster.server(number), .boot) }
-        let now = cluster.environment.monotonicTime
+        let now = cluster.service.context.quorumTime
         cluster.service.lastBeacons[11]?.time = now - .seconds(100)
         cluster.service.lastBeacons[12]?.time = now
         try #require(cluster.map.roles.count == 2)

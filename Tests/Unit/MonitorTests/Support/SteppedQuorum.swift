@@ -11,12 +11,15 @@ import NIOCore
 /// Three monitors in stepped time, with a network that delivers at once and can cut one of them off.
 final class SteppedQuorum {
     private(set) var monitors: [Monitor] = []
-    private var environments: [TestEnvironment] = []
+    private(set) var environments: [TestEnvironment] = []
     private let addresses = (1...3).map {
         EntityAddressVector("[v2:127.0.0.\($0):3300/0,v1:127.0.0.\($0):6789/0]") ?? EntityAddressVector()
     }
     /// Messages from and to this rank are lost.
     var isolated: Int?
+    /// The clocks of this rank stand still.
+    var frozen: Int?
+    private var replaced: [Monitor] = []
     /// Selects further messages between monitors that are lost.
     var loses: (any CephMessage) -> Bool = { _ in false }
     /// The messages that the monitors have sent to peers other than monitors.
@@ -49,9 +52,24 @@ final class SteppedQuorum {
 
     func advance(seconds: Int) throws {
         for _ in 0..<seconds * 4 {
-            for environment in environments { try environment.advance(by: .milliseconds(250)) }
+            for (rank, environment) in environments.enumerated() where rank != frozen {
+                try environment.advance(by: .milliseconds(250))
+            }
             while try deliver() {}
         }
+    }
+
+    /// Restarts a monitor as self-repair does, without a word to its peers.
+    func rebuild(_ rank: Int, with map: MonMap) throws {
+        let (old, environment) = (monitors[rank], TestEnvironment())
+        old.shutDown()
+        replaced.append(old)
+        try environment.memory.apply(Monitor.storeToRebuild(map))
+        let monitor = Monitor(name: old.name, monmap: map, environment: environment)
+        monitor.rebuildStore(advice: "", canGoBack: false)
+        try monitor.load()
+        monitor.start()
+        (monitors[rank], environments[rank]) = (monitor, environment)
     }
 
     /// Runs a command on the leader, and lets the quorum settle.

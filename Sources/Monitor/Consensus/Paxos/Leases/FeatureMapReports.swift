@@ -13,7 +13,7 @@ package struct FeatureMapReports {
 
     mutating func forgetPeons() { byPeon = [:] }
 
-    /// Returns this peon's report. It is cached for a second, because recomputing it for every short lease would
+    /// Returns this peon's report. It is cached for a second, because recomputing it for every commit would
     /// be expensive.
     mutating func ownReport(at now: Duration, compute: () -> ByteBuffer) -> ByteBuffer {
         if let own, now < own.time + .seconds(1) { return own.bytes }

@@ -2,8 +2,6 @@
 /// nothing until all such leases of monitors that have not voted have expired.
 ///
 /// Only time and the holder's own word end a lease: a vote, or a resignation. What the network reports never does.
-///
-/// The `monLease` parameters are the current value of `mon_lease`.
 struct LeasePromise {
     /// The election epoch of the last quorum that this process joined.
     private(set) var quorumEpoch: UInt32?
@@ -12,7 +10,6 @@ struct LeasePromise {
     private var end = Duration.zero
     /// When the leases of other monitors end.
     private var former: [String: Duration] = [:]
-    private var longestPromised = Duration.zero
     /// When this process first read the store, and the election epoch that it found.
     private var loaded: (time: Duration, epoch: UInt32)?
 
@@ -24,28 +21,21 @@ struct LeasePromise {
         (members, end, quorumEpoch) = (Set(names), .zero, epoch)
     }
 
-    /// Records a resignation, unless it was delayed until after the monitor had returned.
-    mutating func release(_ name: String, lastQuorum: UInt32) {
-        guard let known = quorumEpoch ?? loaded?.epoch, lastQuorum >= known else { return }
+    /// Records a resignation. Returns false if it was delayed until after the monitor had returned.
+    mutating func release(_ name: String, lastQuorum: UInt32) -> Bool {
+        guard let known = quorumEpoch ?? loaded?.epoch, lastQuorum >= known else { return false }
         members.remove(name)
         former[name] = .zero
+        return true
     }
 
-    /// Records a message on which leases depend.
-    /// - Parameter length: the lease duration; nil if none was stated, in which case clock skew may prolong
-    ///   the lease.
-    mutating func extend(by length: Duration?, at now: Duration, monLease: Duration) {
-        end = max(end, now + (length ?? monLease * 2))
-        longestPromised = max(longestPromised, length ?? monLease)
-    }
-
-    /// The longest lease that any monitor may hold.
-    func longestLease(monLease: Duration) -> Duration { max(longestPromised, monLease) }
+    /// Records a message on which leases may depend until that time.
+    mutating func extend(until time: Duration) { end = max(end, time) }
 
     func remaining(for name: String, at now: Duration, monLease: Duration) -> Duration {
         // Promises are not stored, so assume that the previous process acknowledged a lease just before this
         // start.
         let end = members.contains(name) ? end : former[name] ?? (loaded?.time ?? .zero) + monLease
-        return min(max(end - now, .zero), longestLease(monLease: monLease))
+        return max(end - now, .zero)
     }
 }

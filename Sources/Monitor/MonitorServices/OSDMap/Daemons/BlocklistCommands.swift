@@ -33,7 +33,7 @@ struct BlocklistCommands: OSDMapCommands {
         switch operation {
         case "add":
             let seconds = try call.arguments.float("expire") ?? settings.blocklistExpiry
-            let expires = environment.now.advanced(by: Duration(seconds: seconds))
+            let expires = context.latestNow.advanced(by: Duration(seconds: seconds))
             pending.blocklist(address, isRange: isRange, until: expires)
             return .propose(
                 "blocklisting \(address) until \(expires) (\(CephNumber.general(seconds)) sec)")

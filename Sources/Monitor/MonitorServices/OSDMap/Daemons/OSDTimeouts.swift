@@ -1,21 +1,21 @@
 import CephEncoding
 import CephTypes
 
-/// Marks OSDs down when their beacons stop, and out when they have been down for too long.
+/// Marks OSDs down when their beacons stop, and out when they have been down for too long. All times are
+/// ``QuorumView/quorumTime``, because without a quorum an OSD can neither report nor boot.
 package final class OSDTimeouts: OSDMapComponent {
     unowned let service: OSDMapService
 
     /// The time of each OSD's last beacon, and its beacon interval in seconds.
-    private var lastBeacons: [Int32: (time: UTime, interval: Int32)] = [:]
+    private var lastBeacons: [Int32: (time: Duration, interval: Int32)] = [:]
     /// When each OSD went down that is not marked out yet.
-    private var downSince: [Int32: UTime] = [:]
+    private var downSince: [Int32: Duration] = [:]
 
     init(service: OSDMapService) { self.service = service }
 
     /// Marks down the OSDs whose beacons have timed out (`handle_osd_timeouts`).
     func markSilentOSDsDown() -> Bool {
-        let timeout = Double(settings.reportTimeout) + service.paxos.requestDelay.inSeconds
-        guard environment.now.since(context.leaderSince).inSeconds >= timeout else { return false }
+        let timeout = Double(settings.reportTimeout)
         var changed = false
         let map = map
         for osd in map.osdNumbers {
@@ -25,11 +25,12 @@ package final class OSDTimeouts: OSDMapComponent {
             }
             guard map.isUp(osd) else { continue }
             guard let last = lastBeacons[osd] else {
-                lastBeacons[osd] = (environment.now, 0)
+                // The OSD's beacon interval is unknown, so it gets two timeouts, as from a new leader in Ceph.
+                lastBeacons[osd] = (context.quorumTime, Int32(clamping: settings.reportTimeout))
                 continue
             }
             guard service.policy.mayMarkDown(osd) else { continue }
-            let silence = environment.now.since(last.time).inSeconds
+            let silence = (context.quorumTime - last.time).inSeconds
             guard silence > max(timeout, 2 * Double(last.interval)) else { continue }
             context.clusterLog(
                 .info,
@@ -41,7 +42,8 @@ package final class OSDTimeouts: OSDMapComponent {
         return changed
     }
 
-    package func markDownOSDsOut() -> Bool {
+    /// - Parameter wait: how much more time a ``MonitorSandbox`` lets pass.
+    package func markDownOSDsOut(after wait: Duration = .zero) -> Bool {
         // Thousands of OSDs may be down. The map and the options are read once, not once for each of them.
         let map = map
         var outside = pending.incremental.netMarkedOut(in: map)
@@ -61,10 +63,10 @@ package final class OSDTimeouts: OSDMapComponent {
             }
             if let limitType, limitType > 0, search.isAllDown(around: osd, upTo: limitType) {
                 // The entire subtree is down, and is more likely to come back than to be replaced.
-                downSince[osd] = environment.now
+                downSince[osd] = context.quorumTime
                 continue
             }
-            let span = environment.now.since(since)
+            let span = context.quorumTime + wait - since
             guard isOutDue(osd, downFor: span, intervals, in: map) else { continue }
             // A pending command may already have marked the OSD out.
             if pending.newWeight[osd] != OSDWeight.out { outside += 1 }
@@ -113,21 +115,21 @@ package final class OSDTimeouts: OSDMapComponent {
         let map = map
         for osd in map.osdNumbers where !map.isOut(osd) {
             if map.isDown(osd) {
-                if downSince[osd] == nil { downSince[osd] = environment.now }
+                if downSince[osd] == nil { downSince[osd] = context.quorumTime }
             } else {
                 downSince[osd] = nil
             }
         }
     }
 
-    /// When an OSD went down; nil if it is up or already out.
-    func downTime(of osd: Int32) -> UTime? { downSince[osd] }
+    /// How long an OSD has been down; zero if it is up or already out.
+    func downTime(of osd: Int32) -> Duration { downSince[osd].map { context.quorumTime - $0 } ?? .zero }
 
     func noteBoot(of osd: Int32) { downSince[osd] = nil }
 
-    func noteBeacon(from osd: Int32, interval: Int32) { lastBeacons[osd] = (environment.now, interval) }
+    func noteBeacon(from osd: Int32, interval: Int32) { lastBeacons[osd] = (context.quorumTime, interval) }
 
     func forgetBeacon(of osd: Int32) { lastBeacons[osd] = nil }
 
-    func onRestart() { lastBeacons = [:] }
+    func forgetBeacons() { lastBeacons = [:] }
 }

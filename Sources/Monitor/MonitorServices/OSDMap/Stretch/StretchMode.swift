@@ -64,7 +64,7 @@ final class StretchMode: OSDMapComponent {
     /// Records when this monitor first saw the current recovery.
     func noteStretchRecovery() {
         let isRecovering = map.stretchModeEnabled && map.recoveringStretchMode != 0
-        recoveringSince = isRecovering ? recoveringSince ?? environment.monotonicTime : nil
+        recoveringSince = isRecovering ? recoveringSince ?? context.quorumTime : nil
     }
 
     /// Whether the manager has reported since the last check. An earlier report may predate the recovery.
@@ -77,7 +77,7 @@ final class StretchMode: OSDMapComponent {
     /// Whether the manager reports all PGs active and no degraded objects, after the minimum wait.
     private var isStretchRecoveryDone: Bool {
         guard let recoveringSince,
-            environment.monotonicTime - recoveringSince > settings.stretchRecoveryWait
+            context.quorumTime - recoveringSince > settings.stretchRecoveryWait
         else { return false }
         let digest = context.service(MgrStatService.self).digest
         return digest.pgSum.stats.sum.numObjectsDegraded == 0 && digest.numPGActive == digest.numPG

@@ -1,0 +1,90 @@
+import DequeModule
+
+/// The conditions under which a request may see the committed state. They are fixed when the request arrives.
+package struct ReadTicket {
+    fileprivate let epoch: UInt32
+    /// The newest version that any member of this quorum may have acknowledged by then.
+    fileprivate let version: UInt64
+    /// The first round of confirmations that begins afterwards; 0 if none is needed.
+    fileprivate let round: UInt64
+}
+
+/// Keeps reads linearizable without a clock. `quorum.pml` models the two rules:
+///
+/// - A commit needs every member's acceptance. Within its quorum, a member therefore lacks at most the one value that it has
+///   accepted, and a read waits for that commit.
+/// - A newer quorum needs the votes of a majority, and a monitor leaves its quorum when it votes. If a majority is still in this
+///   quorum after a read has arrived, no newer quorum had committed anything by then.
+///
+/// In a quorum with Ceph's leases, a valid lease replaces both rules.
+package final class ReadBarrier: MemberComponent {
+    unowned let member: QuorumMember
+    private var sentRound: UInt64 = 0
+    /// The newest round that a majority has confirmed.
+    private var confirmedRound: UInt64 = 0
+    private var replies: [Int: UInt64] = [:]
+    /// In the order of arrival, so that no request overtakes an earlier one of its session.
+    private var waiting = Deque<(ticket: ReadTicket, action: Waiters.Action)>()
+    private lazy var roundTimer = OneShotTimer(member)
+
+    init(member: QuorumMember) { self.member = member }
+
+    /// Returns the request's ticket for this quorum; nil until Paxos has recovered.
+    /// - Parameter needsMajority: false for a report whose sender does not take the reply for the newest state.
+    package func ticket(renewing old: ReadTicket? = nil, needsMajority: Bool = true) -> ReadTicket? {
+        guard paxos.hasRecovered else { return nil }
+        if let old, old.epoch == member.electionEpoch { return old }
+        let isConfirmed = !needsMajority || member.quorum.count == 1 || member.mode.usesLeases
+        return ReadTicket(
+            epoch: member.electionEpoch,
+            version: paxos.lastCommitted + (member.isPeon && paxos.isUpdating ? 1 : 0),
+            round: isConfirmed ? 0 : sentRound + 1)
+    }
+
+    package func admits(_ ticket: ReadTicket) -> Bool {
+        if member.hasFault(.readWithoutLease) { return true }
+        return member.mode.usesLeases
+            ? paxos.isReadable() : ticket.round <= confirmedRound && ticket.version <= paxos.lastCommitted
+    }
+
+    /// Calls `action` when the ticket is worth another attempt, or with `again` if the quorum ends first.
+    package func wait(for ticket: ReadTicket?, _ action: @escaping Waiters.Action) {
+        guard let ticket, !member.mode.usesLeases else { return paxos.waitForReadable(action) }
+        waiting.append((ticket, action))
+        guard ticket.round > sentRound, !roundTimer.isRunning else { return }
+        // The requests that are queued now share the round.
+        roundTimer.start(after: .zero) { [self] in
+            sentRound += 1
+            repeatRound()
+        }
+    }
+
+    /// Sends the newest round to the members that have not confirmed it, while reads wait for it.
+    func repeatRound() {
+        guard confirmedRound < sentRound else { return }
+        for peer in member.quorumPeers where replies[peer] != sentRound { sendHeartbeat(to: peer) }
+    }
+
+    func sendHeartbeat(to peer: Int) { member.send(.confirm(round: sentRound), to: peer) }
+
+    func noteConfirmation(of round: UInt64, from peer: Int) {
+        guard round > replies[peer] ?? 0, round <= sentRound else { return }
+        replies[peer] = round
+        guard round > confirmedRound,
+            let agreed = replies.values.sorted(by: >).dropFirst(monmap.majority - 2).first
+        else { return }
+        confirmedRound = agreed
+        wake()
+    }
+
+    func wake() {
+        while let first = waiting.first, admits(first.ticket) { waiting.removeFirst().action(.ready) }
+    }
+
+    /// Ends the quorum's rounds, and returns the waiters.
+    func abandon() -> [Waiters.Action] {
+        roundTimer.cancel()
+        defer { (waiting, replies, sentRound, confirmedRound) = ([], [:], 0, 0) }
+        return waiting.map(\.action)
+    }
+}

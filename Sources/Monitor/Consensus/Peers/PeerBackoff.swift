@@ -1,0 +1,35 @@
+/// How long to wait for one peer: twice the longest delay after which it has recently come back.
+///
+/// A delay is remembered for a minute, or for as long as similar ones follow. Each further false alarm
+/// quadruples that time, up to an hour.
+struct PeerBackoff {
+    private var learned = Duration.zero
+    private var expires = Duration.zero
+    private var memory = Duration.seconds(60)
+    private var hadFalseAlarm = false
+    /// Until when the peer's refused connections mean nothing.
+    private var distrustedUntil = Duration.zero
+
+    func allowance(at now: Duration) -> Duration { now < expires ? learned : .zero }
+
+    func trustsRefusal(at now: Duration) -> Bool { now >= distrustedUntil }
+
+    /// - Parameter wasGivenUp: whether this monitor had stopped waiting.
+    mutating func noteDelay(_ delay: Duration, wasGivenUp: Bool, at now: Duration) {
+        if wasGivenUp { noteFalseAlarm() }
+        let current = allowance(at: now)
+        guard delay * 4 > current else { return }
+        (learned, expires) = (max(current, delay * 2), now + memory)
+    }
+
+    /// Records that the peer was running although it refused a connection.
+    mutating func noteFalseRefusal(at now: Duration) {
+        noteFalseAlarm()
+        distrustedUntil = now + memory
+    }
+
+    private mutating func noteFalseAlarm() {
+        if hadFalseAlarm { memory = min(memory * 4, .seconds(3600)) }
+        hadFalseAlarm = true
+    }
+}

@@ -1,0 +1,45 @@
+/// A message between swift-ceph-mon daemons that Ceph's protocol lacks. ``PeerCodec`` maps it to one of Ceph's.
+enum PeerMessage: Equatable {
+    /// Asks whether the recipient is still in the sender's quorum. Confirms reads, and serves as a heartbeat.
+    case confirm(round: UInt64)
+    case confirmed(round: UInt64)
+    /// Asks how long a sync takes.
+    case syncTimeQuery
+    case syncTime(Duration)
+    /// The sender has left the quorum because of its disk, and does not vote.
+    case away(syncTime: Duration)
+    /// The leader's reply to ``away(syncTime:)``: the quorum works without that monitor.
+    case covered(syncTime: Duration)
+    /// Asks the leader for a permit. The time is the sender's clock.
+    case permitRequest(Permits.Reason, sent: Duration)
+    case permit(requestSent: Duration)
+    /// The sender has stopped serving. The message has the epoch of the sender's last quorum.
+    case resigned
+    /// The sender's store sync cannot keep up with the commits.
+    case catchingUp
+}
+
+/// How a quorum keeps reads current and detects failures. A quorum uses the lowest mode that one of its members offers.
+enum QuorumMode: UInt8, Comparable {
+    /// Ceph's leases and timeouts, under a leader that grants no permits: ceph-mon, or an earlier swift-ceph-mon.
+    case foreignLeader
+    /// Ceph's leases and timeouts, because of such a peon.
+    case leases
+    /// Confirmed reads, with Ceph's timeouts.
+    case confirmedReads
+    /// Confirmed reads, with the timeouts of ``PeerWatch``.
+    case heartbeats
+
+    var usesLeases: Bool { self <= .leases }
+
+    static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
+}
+
+/// The information that swift-ceph-mon adds to a vote.
+struct VoteTerms: Equatable {
+    var mode: QuorumMode
+    /// How long leases that depend on the voter may still be valid.
+    var promise: Duration
+    /// The ranks that hold no such lease.
+    var released: Set<Int>
+}

@@ -1,0 +1,35 @@
+import CephMessages
+import Testing
+
+@testable import Consensus
+
+@Suite struct PeerTests {
+    @Test func `a single delay is forgotten after a minute, and a repeated one later`() {
+        var backoff = PeerBackoff()
+        backoff.noteDelay(.seconds(3), wasGivenUp: true, at: .seconds(10))
+        backoff.noteDelay(.milliseconds(5), wasGivenUp: false, at: .seconds(50))
+        #expect([69, 71].map { backoff.allowance(at: .seconds($0)) } == [.seconds(6), .zero])
+        backoff.noteDelay(.seconds(2), wasGivenUp: true, at: .seconds(100))
+        #expect([339, 341].map { backoff.allowance(at: .seconds($0)) } == [.seconds(4), .zero])
+    }
+
+    @Test func `every peer message keeps its number on the wire`() {
+        let time = Duration.milliseconds(1500)
+        let messages: [Int32: PeerMessage] = [
+            1: .syncTimeQuery, 2: .syncTime(time), 3: .away(syncTime: time), 4: .covered(syncTime: time),
+            5: .permitRequest(.slowDisk, sent: time), 6: .permitRequest(.repair, sent: time),
+            7: .permit(requestSent: time),
+            8: .resigned, 9: .catchingUp, 11: .confirm(round: 1 << 40), 12: .confirmed(round: 3),
+        ]
+        for (number, message) in messages {
+            let check = PeerCodec.encode(message, epoch: 8)
+            #expect(check.epoch == 0 && check.latencies.keys == [number])
+            #expect(PeerCodec.decode(check)?.message == message && PeerCodec.decode(check)?.epoch == 8)
+        }
+    }
+
+    @Test(arguments: [Double.nan, .infinity, -1, 0.5])
+    func `a confirmation without a valid round is dropped`(round: Double) {
+        #expect(PeerCodec.decode(MTimeCheck2(latencies: [12: round])) == nil)
+    }
+}
