@@ -69,9 +69,15 @@ import SeededRandom
         _ items: some Sequence<Item>, over seconds: Double,
         _ action: @escaping @MainActor (Item) async throws -> Void
     ) async throws {
-        try await concurrently(items.map { ($0, randomSeconds(upTo: seconds)) }) { item, delay in
-            try await Task.sleep(for: .seconds(delay))
-            try await action(item)
+        let began = ContinuousClock.now
+        let schedule = items.map { ($0, randomSeconds(upTo: seconds)) }.sorted { $0.1 < $1.1 }
+        // A task group searches all its tasks whenever one ends, so each task is added only when it is due.
+        try await withThrowingDiscardingTaskGroup { group in
+            for (item, delay) in schedule {
+                let due = began + .seconds(delay)
+                if due > .now { try await Task.sleep(until: due) } else { await Task.yield() }
+                group.addTask { try await action(item) }
+            }
         }
     }
 
