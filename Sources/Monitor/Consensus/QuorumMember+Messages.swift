@@ -94,11 +94,12 @@ extension QuorumMember {
         switch message {
         case .confirm(let round) where isOfQuorum:
             peers.heard(from: sender)
-            send(.confirmed(round: round), to: sender)
+            paxos.reads.confirm(round, for: sender)
         case .confirmed(let round) where isOfQuorum:
             peers.heard(from: sender)
             paxos.reads.noteConfirmation(of: round, from: sender)
-        case .confirm, .confirmed: break
+        case .confirmedByMajority(let round) where isOfQuorum: paxos.reads.noteMajority(for: round)
+        case .confirm, .confirmed, .confirmedByMajority: break
         case .syncTimeQuery: slowPeers.measure(for: sender)
         case .away(let time): slowPeers.noteAbsence(of: sender, syncTime: time, epoch: epoch)
         case .syncTime(let time): slowDisk.note(syncTime: time, of: sender)

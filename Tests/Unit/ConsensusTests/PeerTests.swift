@@ -20,6 +20,7 @@ import Testing
             5: .permitRequest(.slowDisk, sent: time), 6: .permitRequest(.repair, sent: time),
             7: .permit(requestSent: time),
             8: .resigned, 9: .catchingUp, 11: .confirm(round: 1 << 40), 12: .confirmed(round: 3),
+            13: .confirmedByMajority(round: 4),
         ]
         for (number, message) in messages {
             let check = PeerCodec.encode(message, epoch: 8)

@@ -59,13 +59,24 @@ package final class ReadBarrier: MemberComponent {
         }
     }
 
-    /// Sends the newest round to the members that have not confirmed it, while reads wait for it.
+    /// Sends the newest round to the leader and the members that have not confirmed it, while reads wait for it.
     func repeatRound() {
         guard confirmedRound < sentRound else { return }
-        for peer in member.quorumPeers where replies[peer] != sentRound { sendHeartbeat(to: peer) }
+        for peer in member.quorumPeers where replies[peer] != sentRound || peer == member.leader {
+            sendHeartbeat(to: peer)
+        }
     }
 
     func sendHeartbeat(to peer: Int) { member.send(.confirm(round: sentRound), to: peer) }
+
+    /// A peon may reach no member but the leader. Unless those two are a majority, the leader also asks on its behalf.
+    func confirm(_ round: UInt64, for peer: Int) {
+        member.send(.confirmed(round: round), to: peer)
+        guard member.isLeader, monmap.majority > 2, round > 0, let ticket = ticket() else { return }
+        wait(for: ticket) { [self] result in
+            if result == .ready { member.send(.confirmedByMajority(round: round), to: peer) }
+        }
+    }
 
     func noteConfirmation(of round: UInt64, from peer: Int) {
         guard round > replies[peer] ?? 0, round <= sentRound else { return }
@@ -73,7 +84,12 @@ package final class ReadBarrier: MemberComponent {
         guard round > confirmedRound,
             let agreed = replies.values.sorted(by: >).dropFirst(monmap.majority - 2).first
         else { return }
-        confirmedRound = agreed
+        noteMajority(for: agreed)
+    }
+
+    func noteMajority(for round: UInt64) {
+        guard round > confirmedRound, round <= sentRound else { return }
+        confirmedRound = round
         wake()
     }
 

@@ -21,6 +21,7 @@ enum PeerCodec {
             case .catchingUp: (9, 0)
             case .confirm(let round): (11, Double(round))
             case .confirmed(let round): (12, Double(round))
+            case .confirmedByMajority(let round): (13, Double(round))
             }
         return MTimeCheck2(op: .ping, epoch: 0, round: UInt64(epoch), latencies: [kind: argument])
     }
@@ -44,6 +45,7 @@ enum PeerCodec {
             case 9: .catchingUp
             case 11: UInt64(exactly: argument).map { .confirm(round: $0) }
             case 12: UInt64(exactly: argument).map { .confirmed(round: $0) }
+            case 13: UInt64(exactly: argument).map { .confirmedByMajority(round: $0) }
             default: nil
             }
         return message.map { ($0, UInt32(clamping: check.round)) }

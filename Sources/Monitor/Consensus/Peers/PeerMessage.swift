@@ -3,6 +3,8 @@ enum PeerMessage: Equatable {
     /// Asks whether the recipient is still in the sender's quorum. Confirms reads, and serves as a heartbeat.
     case confirm(round: UInt64)
     case confirmed(round: UInt64)
+    /// The leader has asked a majority on behalf of the peon that sent this round.
+    case confirmedByMajority(round: UInt64)
     /// Asks how long a sync takes.
     case syncTimeQuery
     case syncTime(Duration)
