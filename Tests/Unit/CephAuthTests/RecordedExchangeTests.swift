@@ -17,8 +17,9 @@ struct RecordedExchangeTests {
     init() throws {
         let keyring = try KeyRing(bytes: Self.file("keyring"))
         keys = KeyServer(data: try storedKeys("auth/exchange/values/auth"), keyring: keyring)
-        let osd = try #require(keys.data.rotatingSecrets[EntityType.osd.rawValue])
-        now = UTime(seconds: try #require(osd.previous).key.created.seconds + 2)
+        // Ceph made all rotating keys within a millisecond, and a key from the future would not be used.
+        let times = keys.data.rotatingSecrets.values.flatMap { $0.secrets.values.map(\.key.created) }
+        now = try #require(times.max())
         key = try #require(keys.secret(of: admin))
     }
 
