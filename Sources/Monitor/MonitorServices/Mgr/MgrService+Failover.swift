@@ -13,7 +13,9 @@ extension MgrService {
     public func tick() {
         guard isWriteable else { return }
         let now = context.quorumTime
-        let grace = context.options.duration(.mon_mgr_beacon_grace)
+        // A grace that is shorter than the beacons' period would drop healthy managers.
+        let grace = max(
+            context.options.duration(.mon_mgr_beacon_grace), context.options.duration(.mgr_tick_period) * 2)
         // A manager that has not sent a beacon to this leader gets its grace from now on.
         let managers = pending.standbys.keys + (pending.activeGID == 0 ? [] : [pending.activeGID])
         for gid in managers where lastBeacons[gid] == nil { lastBeacons[gid] = now }
