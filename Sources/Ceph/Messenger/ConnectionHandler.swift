@@ -245,6 +245,7 @@ final class ConnectionHandler: ChannelInboundHandler {
     func noteOpenSession() {
         (isLossless, features) = (!connection.isLossy, wire.features)
         messagesAcknowledge = wire.messagesAcknowledge
+        if isServer, !isLossless { context?.channel.limitUnsentBytes(to: MapSendQueue.largeMessage) }
         isCountedActive = true
         counters.activeConnections.add()
     }

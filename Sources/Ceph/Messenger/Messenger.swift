@@ -88,8 +88,8 @@ public final class Messenger: Sendable {
         sockets = SocketBudget(configuration.sockets)
         arrivals = ArrivalBudget(maximumBytes: configuration.maximumArrivingBytes)
         outgoing = OutgoingBudget(maximumBytes: configuration.maximumQueuedBytesOfAll)
-        // A buffer may have twice the capacity that its contents need.
-        mapSends = MapSendQueue(maximumBytes: configuration.maximumQueuedBytesOfAll / 2)
+        // A few dozen copies keep a link busy. More would only take memory.
+        mapSends = MapSendQueue(maximumBytes: configuration.maximumQueuedBytesOfAll / 8)
         // Peers remember the last global sequence number seen from an address. Starting from the current time keeps the
         // number increasing across restarts.
         globalSeq = NIOLockedValueBox(UInt64(clamping: SystemClock.wall.seconds))

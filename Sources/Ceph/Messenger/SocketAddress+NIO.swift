@@ -40,6 +40,16 @@ extension Channel {
         #endif
     }
 
+    /// Keeps a backlog in the messenger's queues, where maps are shared and counted. The kernel would take megabytes for each
+    /// socket, and drops the packets of all sockets, those between monitors too, once `tcp_mem` is exhausted.
+    func limitUnsentBytes(to size: Int) {
+        // The number is Linux's TCP_NOTSENT_LOWAT.
+        let option = ChannelOptions.Types.SocketOption(level: .tcp, name: .init(rawValue: 25))
+        setOption(option, value: SocketOptionValue(clamping: size)).whenFailure { _ in }
+        // A buffer keeps all its memory until its last byte is written, so the socket counts as full until then.
+        setOption(.writeBufferWaterMark, value: .init(low: 1, high: 1)).whenFailure { _ in }
+    }
+
     /// Marks the socket's packets with DSCP class CS6, and gives them the highest unprivileged queue priority.
     func setMinimumDelay() {
         typealias Option = ChannelOptions.Types.SocketOption

@@ -72,7 +72,9 @@ struct FleetBench: AsyncParsableCommand {
             throw BenchError("\(osds) OSDs need \(osds + 100) open files; raise the limit with ulimit -Hn")
         }
         let processes = try pidFile.map { try MonitorProcess(pidFile: $0) }
-        let group = MultiThreadedEventLoopGroup(numberOfThreads: max(System.coreCount / 2, 1))
+        // Real OSDs have cores of their own. With too few threads, the simulated ones leave their sockets unread for seconds.
+        let group = MultiThreadedEventLoopGroup(
+            numberOfThreads: max(System.coreCount / 2, 1 + Int(osds) / 1250))
         let target = try await credentials.target(conf, group)
         let fleet = try await Fleet(FleetLayout(osds: osds), on: FleetNetwork(target, group))
         guard try await inTime(fleet, FleetSetup(fleet: fleet).run) != nil else {

@@ -22,9 +22,18 @@ final class MapSendQueue: Sendable {
     private typealias Waiter = (transport: Transport, size: Int)
 
     private struct State {
-        var waiters = CircularBuffer<Waiter>()
+        var osds = CircularBuffer<Waiter>()
+        var others = CircularBuffer<Waiter>()
+        var isTurnOfOSDs = false
         var copiedBytes = 0
+        var sentCount = 0
         var isSending = false
+
+        /// OSDs also get maps from each other, so a manager or a client does not wait behind thousands of them.
+        mutating func takeNext() -> Waiter? {
+            isTurnOfOSDs.toggle()
+            return isTurnOfOSDs ? osds.popFirst() ?? others.popFirst() : others.popFirst() ?? osds.popFirst()
+        }
     }
 
     private let maximumBytes: Int
@@ -33,18 +42,23 @@ final class MapSendQueue: Sendable {
     /// - Parameter maximumBytes: the size of the unread copies at which no further one is made.
     init(maximumBytes: Int) { self.maximumBytes = maximumBytes }
 
+    var sentCount: Int { state.withLockedValue { $0.sentCount } }
+
     var isFull: Bool { state.withLockedValue { $0.copiedBytes >= maximumBytes } }
 
-    func add(_ transport: Transport, size: Int) { update { $0.waiters.append((transport, size)) } }
+    func add(_ transport: Transport, size: Int, isOSD: Bool) {
+        update { if isOSD { $0.osds.append((transport, size)) } else { $0.others.append((transport, size)) } }
+    }
 
-    func removeAll() { update { $0.waiters = [] } }
+    func removeAll() { update { ($0.osds, $0.others) = ([], []) } }
 
     private func update(_ change: (inout State) -> Void) {
         let next: Waiter? = state.withLockedValue { state in
             change(&state)
-            guard !state.isSending, state.copiedBytes < maximumBytes, let next = state.waiters.popFirst()
+            guard !state.isSending, state.copiedBytes < maximumBytes, let next = state.takeNext()
             else { return nil }
             state.isSending = true
+            state.sentCount += 1
             state.copiedBytes += next.size
             return next
         }

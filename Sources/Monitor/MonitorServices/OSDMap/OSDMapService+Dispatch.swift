@@ -83,12 +83,14 @@ extension OSDMapService {
 
     // MARK: Replies
 
-    /// Proposes, and sends the maps since `epoch` after the commit. The sender has that epoch, so it is omitted.
+    /// Proposes, and sends the maps since `epoch` after the commit.
     func changed(replyingTo request: Request, withMapsFrom epoch: UInt32) -> RequestOutcome {
-        .changed { [self] in
-            let omitsFirst = epoch > 0 && epoch < map.epoch
-            try publisher.sendLatest(request, from: omitsFirst ? epoch + 1 : epoch)
-        }
+        .changed { [self] in try reply(to: request, withMapsFrom: epoch) }
+    }
+
+    /// The sender has `epoch`, so that map is omitted unless it is the only one.
+    func reply(to request: Request, withMapsFrom epoch: UInt32) throws {
+        try publisher.sendLatest(request, from: epoch > 0 && epoch < map.epoch ? epoch + 1 : epoch)
     }
 }
 

@@ -63,7 +63,7 @@ struct OSDMessageHandler: OSDMapComponent {
         guard let osd = service.sender(of: request), map.exists(osd) else { return true }
         if map.isUp(osd) != service.addresses(of: osd).legacyEquals(request.session.addresses) { return true }
         if map.state(of: osd).intersection(Self.fullStates).rawValue == message.state {
-            try service.publisher.sendLatest(request, from: UInt32(truncatingIfNeeded: message.paxos.version))
+            try service.reply(to: request, withMapsFrom: UInt32(truncatingIfNeeded: message.paxos.version))
             return true
         }
         return false
@@ -82,7 +82,7 @@ struct OSDMessageHandler: OSDMapComponent {
     func preprocess(_ message: MOSDAlive, _ request: Request) throws -> Bool {
         guard service.isFromUpOSD(request), let osd = service.sender(of: request) else { return true }
         guard map.osdInfos[Int(osd)].upThru < message.want else {
-            try service.publisher.sendLatest(request, from: UInt32(truncatingIfNeeded: message.paxos.version))
+            try service.reply(to: request, withMapsFrom: UInt32(truncatingIfNeeded: message.paxos.version))
             return true
         }
         return false
@@ -141,7 +141,7 @@ struct OSDMessageHandler: OSDMapComponent {
             }
         }
         if ignored < message.pgTemp.count {
-            try service.publisher.sendLatest(request, from: message.mapEpoch)
+            try service.reply(to: request, withMapsFrom: message.mapEpoch)
         }
         return true
     }
