@@ -159,4 +159,19 @@ import Testing
         #expect(queue.release([.connection(1)]))
         #expect((0..<4).map { _ in queue.next() } == ["a1", "a2", "a3", nil])
     }
+
+    @Test func `a client with costly requests shares the time equally with a thousand busy OSDs`() {
+        let queue = FairQueue<Bool>()
+        for index: UInt64 in 0..<10_000 {
+            _ = queue.add(true, lane: .connection(1 + index % 1000), isOSD: true)
+        }
+        for _ in 0..<20 { _ = queue.add(false, lane: .connection(0)) }
+        var served = 0
+        for _ in 0..<110 {
+            let isOSD = queue.next() == true
+            queue.charge(.milliseconds(isOSD ? 1 : 10))
+            if !isOSD { served += 1 }
+        }
+        #expect(served == 10)
+    }
 }

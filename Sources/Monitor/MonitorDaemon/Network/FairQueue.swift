@@ -17,9 +17,12 @@ enum FairLane: Hashable, Sendable {
 /// client that sends a thousand requests at once, or expensive ones, delays only itself. A client can also be
 /// paused.
 ///
-/// This is start-time fair queueing: there is one virtual clock, and each lane has a virtual time that
+/// This is start-time fair queueing: there is a virtual clock, and each lane has a virtual time that
 /// advances by the cost of its items. An idle lane rejoins at the current virtual time, so it cannot
 /// accumulate credit.
+///
+/// OSDs have a clock of their own, and together get half of the time while others wait. As one lane among thousands, a manager or
+/// `ceph status` would wait until each OSD had used as much time as its own last request.
 final class FairQueue<Item: Sendable>: Sendable {
     /// Unchecked: used under the queue's lock only.
     private final class Lane: @unchecked Sendable {
@@ -27,6 +30,7 @@ final class FairQueue<Item: Sendable>: Sendable {
         var time = TimeAmount.zero
         /// Whether the lane is paused.
         var isHeld = false
+        var isOSD = false
     }
 
     private struct Turn: Comparable {
@@ -42,18 +46,38 @@ final class FairQueue<Item: Sendable>: Sendable {
         }
     }
 
-    private struct State {
-        var urgent: Deque<Item> = []
-        var lanes: [FairLane: Lane] = [:]
+    /// The lanes that share a virtual clock.
+    private struct Group {
         /// One entry for each lane with items, except paused lanes and the lane that is being served.
         var turns = Heap<Turn>()
-        var lastNumber: UInt64 = 0
         var time = TimeAmount.zero
         /// The latest time of any lane.
         var latest = TimeAmount.zero
+    }
+
+    private struct State {
+        var urgent: Deque<Item> = []
+        var lanes: [FairLane: Lane] = [:]
+        var osds = Group()
+        var others = Group()
+        /// How much more time the OSDs have had than the others, since both began to wait.
+        var leadOfOSDs = TimeAmount.zero
+        var lastNumber: UInt64 = 0
         var served: Lane?
         var held: Set<FairLane> = []
         var isServed = false
+
+        subscript(lane: Lane) -> Group {
+            get { lane.isOSD ? osds : others }
+            _modify { if lane.isOSD { yield &osds } else { yield &others } }
+        }
+
+        var hasTurns: Bool { !osds.turns.isEmpty || !others.turns.isEmpty }
+
+        private mutating func takeTurn() -> Turn? {
+            if osds.turns.isEmpty || others.turns.isEmpty { leadOfOSDs = .zero }
+            return leadOfOSDs < .zero ? osds.turns.popMin() : others.turns.popMin() ?? osds.turns.popMin()
+        }
 
         mutating func lane(_ name: FairLane) -> Lane {
             if let known = lanes[name] { return known }
@@ -68,19 +92,21 @@ final class FairQueue<Item: Sendable>: Sendable {
             // Periodically forget lanes that are empty and not ahead of the virtual clock.
             if lastNumber % 4096 == 0 {
                 lanes = lanes.filter { _, lane in
-                    !lane.items.isEmpty || lane.isHeld || lane.time > time || lane === served
+                    !lane.items.isEmpty || lane.isHeld || lane.time > self[lane].time || lane === served
                 }
             }
-            turns.insert(Turn(time: max(lane.time, time), number: lastNumber, lane: lane))
+            let turn = Turn(time: max(lane.time, self[lane].time), number: lastNumber, lane: lane)
+            self[lane].turns.insert(turn)
         }
 
         mutating func takeNext() -> Item? {
             if let lane = served.take() { giveTurn(to: lane) }
             if let item = urgent.popFirst() { return item }
-            while let turn = turns.popMin() {
+            while let turn = takeTurn() {
                 // Lanes may have been dropped.
                 guard let item = turn.lane.items.popFirst() else { continue }
-                (time, served) = (max(time, turn.time), turn.lane)
+                self[turn.lane].time = max(self[turn.lane].time, turn.time)
+                served = turn.lane
                 return item
             }
             return nil
@@ -92,10 +118,11 @@ final class FairQueue<Item: Sendable>: Sendable {
     /// Adds an item to a lane.
     /// - Parameter name: the sender's lane; nil for items that precede all others.
     /// - Returns: whether no consumer is running, so that the caller must start one.
-    func add(_ item: Item, lane name: FairLane?) -> Bool {
+    func add(_ item: Item, lane name: FairLane?, isOSD: Bool = false) -> Bool {
         state.withLockedValue { state in
             if let name {
                 let lane = state.lane(name)
+                lane.isOSD = isOSD
                 lane.items.append(item)
                 if lane.items.count == 1, state.served !== lane { state.giveTurn(to: lane) }
             } else {
@@ -112,7 +139,7 @@ final class FairQueue<Item: Sendable>: Sendable {
             if let item = state.takeNext() { return item }
             state.isServed = false
             // The queue is empty, so past costs are forgiven.
-            state.time = max(state.time, state.latest)
+            (state.osds.time, state.others.time) = (state.osds.latest, state.others.latest)
             return nil
         }
     }
@@ -129,8 +156,9 @@ final class FairQueue<Item: Sendable>: Sendable {
     func charge(_ cost: TimeAmount) {
         state.withLockedValue { state in
             guard let served = state.served else { return }
-            served.time = state.time + cost
-            state.latest = max(state.latest, served.time)
+            served.time = state[served].time + cost
+            state[served].latest = max(state[served].latest, served.time)
+            state.leadOfOSDs += served.isOSD ? cost : .zero - cost
         }
     }
 
@@ -147,7 +175,7 @@ final class FairQueue<Item: Sendable>: Sendable {
     var held: Set<FairLane> { state.withLockedValue { $0.held } }
 
     /// Resumes paused lanes.
-    /// - Returns: whether the caller must start a consumer, as for ``add(_:lane:)``.
+    /// - Returns: whether the caller must start a consumer, as for ``add(_:lane:isOSD:)``.
     func release(_ names: Set<FairLane>) -> Bool {
         state.withLockedValue { state in
             for name in names where state.held.remove(name) != nil {
@@ -155,7 +183,7 @@ final class FairQueue<Item: Sendable>: Sendable {
                 lane.isHeld = false
                 if state.served !== lane { state.giveTurn(to: lane) }
             }
-            guard !state.isServed, !state.turns.isEmpty else { return false }
+            guard !state.isServed, state.hasTurns else { return false }
             state.isServed = true
             return true
         }

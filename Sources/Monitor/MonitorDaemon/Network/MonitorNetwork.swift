@@ -121,7 +121,8 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     ) {
         let type = connection.peerType
         let item = Incoming(message, on: connection.id, of: type == .client ? connection : nil, reservation)
-        guard waiting.add(item, lane: type == .mon ? nil : .connection(connection.id)) else { return }
+        guard waiting.add(item, lane: type == .mon ? nil : .connection(connection.id), isOSD: type == .osd)
+        else { return }
         loop.execute { [self] in deliver() }
     }
 
@@ -156,7 +157,9 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
         guard item.epoch == nil, let forward = item.message.body.as(MForward.self)
         else { return false }
         item.epoch = monitor.electionEpoch
-        _ = waiting.add(item, lane: .forwarded(item.connection, forward.clientAddresses))
+        _ = waiting.add(
+            item, lane: .forwarded(item.connection, forward.clientAddresses),
+            isOSD: forward.clientType == .osd)
         return true
     }
 
