@@ -73,13 +73,14 @@ let package = Package(
         .target(name: "SeededRandom", path: "Sources/System/SeededRandom"),
         .target(name: "ByteText", path: "Sources/System/ByteText"),
         .target(
-            name: "SystemSupport", dependencies: ["ByteText", system], path: "Sources/System/SystemSupport"),
+            name: "SystemSupport", dependencies: ["ByteText", "CLinux", system],
+            path: "Sources/System/SystemSupport"),
         .target(
             name: "CephEncoding", dependencies: ["ByteText", "CCRC32C", nio],
             path: "Sources/Ceph/CephEncoding"),
         .target(name: "CephCommon", dependencies: ["CephEncoding", nio], path: "Sources/Ceph/CephCommon"),
         .target(
-            name: "CephCluster", dependencies: ["CephCommon", "CephEncoding", nio],
+            name: "CephCluster", dependencies: ["CephCommon", "CephEncoding", "SystemSupport", nio],
             path: "Sources/Ceph/CephCluster"),
         .target(
             name: "CephPlacement", dependencies: ["CephCommon", "CephEncoding", nio],
@@ -115,7 +116,8 @@ let package = Package(
         .target(
             name: "ClusterArchive",
             dependencies: [
-                "COpenSSLCMS", "CZstandard", "CephEncoding", "CephTypes", "MonitorStore", "StoreAnalysis",
+                "COpenSSLCMS", "CZstandard", "CephAuth", "CephEncoding", "CephTypes", "MonitorStore",
+                "StoreAnalysis",
                 "SystemSupport", nio,
             ], path: "Sources/Store/ClusterArchive"),
         .target(
@@ -148,12 +150,12 @@ let package = Package(
             path: "Sources/Monitor/StatusPage",
             resources: [.embedInCode("Resources/page.html")]),
         .target(
-            name: "WebPort", dependencies: [nio, nioConcurrency, nioHTTP1, nioPosix],
+            name: "WebPort", dependencies: ["SystemSupport", nio, nioConcurrency, nioHTTP1, nioPosix],
             path: "Sources/System/WebPort"),
         .target(
             name: "ClusterWatch",
             dependencies: [
-                "CTLS", "CephEncoding", "CephTypes", "ClusterArchive", "Monitor", "MonitorStore",
+                "CTLS", "CephAuth", "CephEncoding", "CephTypes", "ClusterArchive", "Monitor", "MonitorStore",
                 "StatusPage",
                 "StoreAnalysis", "SystemSupport", "WebPort", nio, nioConcurrency, nioPosix,
             ], path: "Sources/Operations/ClusterWatch"),
@@ -228,7 +230,7 @@ let package = Package(
             ],
             path: "tools/monctl"),
         .executableTarget(
-            name: "monsim", dependencies: ["Monitor", "MonitorSimulation", argumentParser],
+            name: "monsim", dependencies: ["CTCMalloc", "Monitor", "MonitorSimulation", argumentParser],
             path: "tools/monsim"),
         .executableTarget(
             name: "monstore-tool",
@@ -254,6 +256,7 @@ let package = Package(
         .executableTarget(
             name: "mapbench",
             dependencies: [
+                "CTCMalloc",
                 "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterPlan", "Monitor",
                 "MonitorHarness",
                 "MonitorStore", "SeededRandom",

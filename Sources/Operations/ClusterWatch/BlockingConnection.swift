@@ -1,4 +1,7 @@
 import CTLS
+import CephAuth
+import NIOCore
+import SystemSupport
 
 #if canImport(Glibc)
     import Glibc
@@ -28,21 +31,15 @@ final class BlockingConnection {
     }
 
     private func connect(_ port: UInt16) throws {
-        var hints = addrinfo()
-        hints.ai_socktype = Int32(SOCK_STREAM.rawValue)
-        var list: UnsafeMutablePointer<addrinfo>?
-        let code = getaddrinfo(host, "\(port)", &hints, &list)
-        guard code == 0 else { throw WebhookError("\(host): \(String(cString: gai_strerror(code)))") }
-        defer { freeaddrinfo(list) }
         var reason = "\(host) has no address"
-        var next = list
-        while let address = next?.pointee {
-            next = address.ai_next
-            let kind = address.ai_socktype | Int32(SOCK_CLOEXEC.rawValue) | Int32(SOCK_NONBLOCK.rawValue)
-            socket = Glibc.socket(address.ai_family, kind, address.ai_protocol)
+        for text in NameService.system.addresses(of: host) {
+            guard let address = try? NIOCore.SocketAddress(ipAddress: text, port: Int(port)) else { continue }
+            socket = Glibc.socket(
+                address.protocol.rawValue,
+                Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue | SOCK_NONBLOCK.rawValue), 0)
             guard socket >= 0 else { continue }
-            if Glibc.connect(socket, address.ai_addr, address.ai_addrlen) == 0 { return }
-            var failure = errno
+            var failure = address.withSockAddr { Glibc.connect(socket, $0, socklen_t($1)) == 0 ? 0 : errno }
+            if failure == 0 { return }
             if failure == EINPROGRESS {
                 try wait(for: POLLOUT)
                 var size = socklen_t(MemoryLayout<Int32>.size)
@@ -70,7 +67,7 @@ final class BlockingConnection {
     /// Starts TLS with a server, which may be behind a proxy's tunnel.
     func encrypt(for server: String, trusting bundles: [String]) throws {
         host = server
-        guard let context = SSL_CTX_new(TLS_client_method()) else {
+        guard OpenSSL.isReady, let context = SSL_CTX_new(TLS_client_method()) else {
             throw WebhookError("cannot create an OpenSSL context")
         }
         self.context = context

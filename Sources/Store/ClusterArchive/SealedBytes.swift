@@ -1,4 +1,5 @@
 import COpenSSLCMS
+import CephAuth
 import MonitorStore
 import NIOCore
 
@@ -118,7 +119,7 @@ enum SealedBytes {
     private static func withBuffer<R>(_ bytes: ByteBuffer, _ body: (OpaquePointer) throws -> R) throws -> R {
         try bytes.withUnsafeReadableBytes { view in
             guard let count = Int32(exactly: view.count),
-                let buffer = BIO_new_mem_buf(view.baseAddress, count)
+                OpenSSL.isReady, let buffer = BIO_new_mem_buf(view.baseAddress, count)
             else { throw failure("allocating memory") }
             defer { BIO_free(buffer) }
             return try body(buffer)

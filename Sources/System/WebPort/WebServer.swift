@@ -1,6 +1,8 @@
+import Glibc
 import NIOCore
 import NIOHTTP1
 import NIOPosix
+import SystemSupport
 
 /// A minimal HTTP server for unauthenticated clients. To bound their cost, it serves one request per
 /// connection and few connections at a time.
@@ -16,6 +18,10 @@ package final class WebServer: Sendable {
         _ address: WebAddress, on loop: any EventLoop, timeout: TimeAmount = .seconds(10),
         respond: @escaping Responder
     ) -> EventLoopFuture<WebServer> {
+        guard let host = NameService.system.addresses(of: address.host).first else {
+            return loop.makeFailedFuture(
+                IOError(errnoCode: EADDRNOTAVAIL, reason: "\(address.host) has no address"))
+        }
         let clients = BoundedChannels(limit: 32)
         return ServerBootstrap(group: loop)
             .serverChannelOption(.socketOption(.so_reuseaddr), value: 1)
@@ -37,7 +43,7 @@ package final class WebServer: Sendable {
                     try channel.pipeline.syncOperations.addHandler(Handler(respond))
                 }
             }
-            .bind(host: address.host, port: address.port).map(WebServer.init)
+            .bind(host: host, port: address.port).map(WebServer.init)
     }
 
     package var port: Int? { channel.localAddress?.port }

@@ -64,6 +64,8 @@ enum Rules {
         let calls: Set<Substring> = [
             "access", "fdatasync", "fopen", "fsync", "isatty", "mkdir", "pwrite", "rmdir", "statvfs",
             "unlink",
+            // These load NSS modules, which crash a static program.
+            "getaddrinfo", "getgrnam", "getpwnam", "getpwuid",
         ]
         let files = tree.without("Tests/").without("Sources/System/").files
         let callers = files.filter { $0.lines.contains { $0.code.hasSuffix("import Glibc") } }

@@ -1,8 +1,5 @@
 import CephEncoding
-
-#if canImport(Glibc)
-    import Glibc
-#endif
+import SystemSupport
 
 extension MonHost {
     /// Parses `mon_host` as `parse` does, and resolves host names (`resolve_addrs`,
@@ -17,7 +14,9 @@ extension MonHost {
                 monitors.add(try parse(part, forNewCluster: isNew))
                 continue
             }
-            let addresses = lookUp(name)
+            let addresses = NameService.system.addresses(of: String(name)).map {
+                $0.contains(":") ? "[\($0)]" : $0
+            }
             guard !addresses.isEmpty else { throw MonHostError("mon_host: the name \(name) has no address") }
             for address in addresses {
                 monitors.add(try parse("\(prefix)\(address)\(port)", forNewCluster: isNew))
@@ -39,20 +38,4 @@ extension MonHost {
         return name.isEmpty ? nil : (prefix, name, rest.dropFirst(name.count))
     }
 
-    /// Resolves a host name to its distinct addresses, with IPv6 addresses in brackets.
-    private static func lookUp(_ name: Substring) -> [String] {
-        var hints = addrinfo()
-        hints.ai_socktype = Int32(SOCK_STREAM.rawValue)
-        var list: UnsafeMutablePointer<addrinfo>?
-        guard getaddrinfo(String(name), nil, &hints, &list) == 0 else { return [] }
-        defer { freeaddrinfo(list) }
-        var found: [String] = []
-        var next = list
-        while let entry = next?.pointee {
-            next = entry.ai_next
-            guard let address = entry.ai_addr.flatMap({ NumericHost.text($0) }) else { continue }
-            if !found.contains(address) { found.append(address) }
-        }
-        return found
-    }
 }

@@ -6,6 +6,7 @@ import Glibc
 import NIOConcurrencyHelpers
 import NIOCore
 import SystemPackage
+import SystemSupport
 
 /// Sends log lines to Graylog over UDP, each as one datagram of compressed JSON (GELF) with the fields that
 /// Ceph's daemons use.
@@ -106,7 +107,9 @@ final class Graylog: Sendable {
     }
 
     private func find(_ server: Server) {
-        let address = try? NIOCore.SocketAddress.makeAddressResolvingHost(server.host, port: server.port)
+        let address = NameService.system.addresses(of: server.host).first.flatMap {
+            try? NIOCore.SocketAddress(ipAddress: $0, port: server.port)
+        }
         if address == nil {
             StandardError.write("cannot resolve the Graylog host '\(server.host)'\n")
         }

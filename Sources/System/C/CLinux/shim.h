@@ -11,6 +11,12 @@ int renameat2(int oldFolder, const char *old, int newFolder, const char *new_, u
 /// Queries the system's DNS resolver, using its search domains (resolver(3)).
 int res_search(const char *name, int class_, int type, unsigned char *answer, int length);
 
+// getauxval
+#include <sys/auxv.h>
+
+/// Replaces one line of `nsswitch.conf` for this process.
+int __nss_configure_lookup(const char *database, const char *sources);
+
 // setfsuid and setfsgid
 #include <sys/fsuid.h>
 #include <linux/capability.h>
