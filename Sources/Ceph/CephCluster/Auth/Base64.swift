@@ -35,14 +35,15 @@ public enum Base64 {
 
     /// - Returns: nil if the text is not valid base64.
     public static func decode(_ text: some StringProtocol) -> [UInt8]? {
-        let digits = text.utf8.filter { $0 != UInt8(ascii: "\n") }
+        var digits = Array(String(text).utf8)
+        digits.removeAll { $0 == UInt8(ascii: "\n") }
         guard digits.count.isMultiple(of: 4) else { return nil }
         var bytes: [UInt8] = []
         bytes.reserveCapacity(digits.count / 4 * 3)
         for start in stride(from: 0, to: digits.count, by: 4) {
             let group = digits[start..<(start + 4)]
-            let padded = group.reversed().prefix { $0 == padding }.count
-            guard padded <= 2, padded == 0 || start + 4 == digits.count else { return nil }
+            let padded = digits[start + 3] != padding ? 0 : digits[start + 2] != padding ? 1 : 2
+            guard padded == 0 || start + 4 == digits.count else { return nil }
             var number: UInt32 = 0
             for byte in group.dropLast(padded) {
                 let value = values[Int(byte)]
@@ -50,8 +51,9 @@ public enum Base64 {
                 number = number << 6 | UInt32(value)
             }
             number <<= UInt32(6 * padded)
-            let three = [number >> 16, number >> 8, number].map { UInt8(truncatingIfNeeded: $0) }
-            bytes += three.prefix(3 - padded)
+            for index in 0..<3 - padded {
+                bytes.append(UInt8(truncatingIfNeeded: number >> (16 - 8 * index)))
+            }
         }
         return bytes
     }

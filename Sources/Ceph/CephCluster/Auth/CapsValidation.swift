@@ -1,4 +1,5 @@
 import CephEncoding
+import NIOCore
 
 /// Validates capabilities before the monitor stores them (`AuthMonitor::valid_caps`).
 public enum CapsValidation {
@@ -50,7 +51,10 @@ public enum CapsValidation {
     /// The capability errors of each entity: the detail of the health check `AUTH_BAD_CAPS`.
     /// A capability that any release accepts is not an error.
     public static func problems(of keys: KeyServerData) -> [(entity: AuthEntityName, details: [String])] {
-        keys.secrets.compactMap { name, auth in
+        // Thousands of daemons have the same capabilities.
+        var valid: Set<CephMap<String, ByteBuffer>> = []
+        return keys.secrets.compactMap { name, auth in
+            guard !valid.contains(auth.caps) else { return nil }
             let details = auth.capTexts.compactMap { service, text -> String? in
                 do throws(CapSyntaxError) {
                     try validate(service: service, text: text, release: .newest)
@@ -59,6 +63,7 @@ public enum CapsValidation {
                     return "\(name) \(error)"
                 }
             }
+            if details.isEmpty { valid.insert(auth.caps) }
             return details.isEmpty ? nil : (name, details)
         }
     }

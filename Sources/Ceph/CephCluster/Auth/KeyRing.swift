@@ -55,11 +55,10 @@ extension KeyRing {
                 throw KeyRingError("bad entity name in keyring: \(section)")
             }
             for (key, value) in values {
-                // `caps_mon` is equivalent to `caps mon`.
-                let key = key.replacing("_", with: " ")
                 guard set(key, value, of: name) else {
                     throw KeyRingError(
-                        "error setting modifier for [\(section)] type=\(key) val=\(value)")
+                        "error setting modifier for [\(section)] type=\(key.replacing("_", with: " ")) val=\(value)"
+                    )
                 }
             }
         }
@@ -82,8 +81,11 @@ extension KeyRing {
             keys[name, default: EntityAuth()].key = secret
             return true
         }
-        if key.hasPrefix("caps "), key.utf8.count > 5 {
-            keys[name, default: EntityAuth()].caps[String(key.dropFirst(5))] = EntityAuth.encodeCap(value)
+        // The parser has joined the words of `caps mon` with an underscore.
+        if key.hasPrefix("caps_"), key.utf8.count > 5 {
+            let service = String(
+                cephBytes: key.cephBytes[5...].map { $0 == UInt8(ascii: "_") ? UInt8(ascii: " ") : $0 })
+            keys[name, default: EntityAuth()].caps[service] = EntityAuth.encodeCap(value)
             return true
         }
         return key == "auid"

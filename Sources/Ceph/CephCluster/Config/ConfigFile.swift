@@ -29,27 +29,27 @@ public struct ConfigFile: Hashable, Sendable {
             throw ConfigFileError("parse error: invalid UTF-8 found at line \(line)")
         }
         var reader = ConfigFileReader(bytes: bytes)
-        var found: [String: [String: String]] = [:]
+        var found: [String: [(key: String, value: String)]] = [:]
         reader.skipEmptyLines()
         if let first = try reader.entry() {
-            found["global"] = [first.key: first.value]
-            try Self.readEntries(&found["global", default: [:]], &reader)
+            found["global"] = [first]
+            try Self.readEntries(&found["global", default: []], &reader)
         } else {
             while let name = try reader.heading() {
-                try Self.readEntries(&found[name, default: [:]], &reader)
+                try Self.readEntries(&found[name, default: []], &reader)
             }
         }
         guard reader.isAtEnd else { throw reader.expected("<eoi>") }
         sections = CephMap(
             inAnyOrder: found.map { name, values in
-                (key: name, value: CephMap(inAnyOrder: values.map { (key: $0.key, value: $0.value) }))
+                (key: name, value: CephMap(inAnyOrder: values))
             })
     }
 
     private static func readEntries(
-        _ section: inout [String: String], _ reader: inout ConfigFileReader
+        _ section: inout [(key: String, value: String)], _ reader: inout ConfigFileReader
     ) throws(ConfigFileError) {
-        while let (key, value) = try reader.entry() { section[key] = value }
+        while let entry = try reader.entry() { section.append(entry) }
     }
 
     mutating func set(_ values: CephMap<String, String>, of section: String) { sections[section] = values }
@@ -154,7 +154,12 @@ private struct ConfigFileReader {
     private mutating func characters(
         raw: Bool = false, joining: Bool = false, until end: (UInt8) -> Bool
     ) -> [UInt8] {
-        var taken: [UInt8] = []
+        // Most text has no backslash, and is copied in one piece.
+        var taken = Array(
+            bytes[position...].prefix {
+                $0 != UInt8(ascii: "\\") && !Self.isLineEnd($0) && !Self.isComment($0) && !end($0)
+            })
+        position += taken.count
         while let byte = next, !Self.isLineEnd(byte), !Self.isComment(byte), !end(byte) {
             if joining, skipContinuation() { continue }
             position += 1
@@ -186,16 +191,16 @@ private struct ConfigFileReader {
     mutating func entry() throws(ConfigFileError) -> (key: String, value: String)? {
         let start = position
         skipBlanks()
-        var words: [[UInt8]] = []
+        var key: [UInt8] = []
         while true {
             let word = characters(raw: true) {
                 $0 == UInt8(ascii: "=") || $0 == UInt8(ascii: "[") || Self.isBlank($0)
             }
             if word.isEmpty { break }
-            words.append(word)
+            key = key.isEmpty ? word : key + [0x5f] + word
             skipBlanks()
         }
-        guard !words.isEmpty, next == UInt8(ascii: "=") else {
+        guard !key.isEmpty, next == UInt8(ascii: "=") else {
             position = start
             return nil
         }
@@ -203,7 +208,7 @@ private struct ConfigFileReader {
         skipBlanks()
         let value = try value()
         try expectEmptyLine()
-        return (String(cephBytes: Array(words.joined(separator: [0x5f]))), String(cephBytes: value))
+        return (String(cephBytes: key), String(cephBytes: value))
     }
 
     private mutating func value() throws(ConfigFileError) -> [UInt8] {

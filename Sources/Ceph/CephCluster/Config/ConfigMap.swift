@@ -79,7 +79,8 @@ public struct ConfigMap: Hashable, Sendable {
     /// Splits a key such as `osd/host:box/debug_ms` into target and option name. The name of a manager
     /// module's option contains slashes itself: `mgr/mgr/dashboard/ssl`.
     public static func parseKey(_ key: String) -> (who: String, name: String) {
-        if let module = key.firstRange(of: "/mgr/") {
+        // Searching for text is slow, and most keys have only one slash.
+        if key.utf8.count(where: { $0 == UInt8(ascii: "/") }) > 1, let module = key.firstRange(of: "/mgr/") {
             return (String(key[..<module.lowerBound]), String(key[key.index(after: module.lowerBound)...]))
         }
         guard let slash = key.lastIndex(of: "/") else { return ("", key) }

@@ -33,9 +33,10 @@ struct AuthEntityCommands: AuthCommands {
         guard call.input.readableBytes > 0 else {
             throw CommandError(.invalid, "auth import: no data supplied")
         }
+        guard let parsed = parseKeyring(of: call) else { return .later }
         let keyring: KeyRing
         do throws(KeyRingError) {
-            keyring = try KeyRing(bytes: call.input)
+            keyring = try parsed.get()
         } catch {
             let category = call.release >= .reef ? " [buffer:3]" : ""
             throw CommandError(.invalid, "error decoding keyring \(error): Malformed input\(category)")
@@ -45,6 +46,20 @@ struct AuthEntityCommands: AuthCommands {
         }
         for (name, auth) in keyring.keys { try service.add(.add(name, auth)) }
         return .propose(CommandReply(status: call.beforeReef("imported keyring")))
+    }
+
+    /// Returns nil if the keyring has thousands of keys. Another thread then parses it, and the command runs again.
+    private func parseKeyring(of call: CommandCall) -> Result<KeyRing, KeyRingError>? {
+        if let known = call.request.keyring { return known }
+        let parse = { @Sendable [input = call.input] in
+            Result { () throws(KeyRingError) in try KeyRing(bytes: input) }
+        }
+        guard call.input.readableBytes > 256 << 10 else { return parse() }
+        call.context.environment.compute(parse) { [context = call.context, request = call.request] parsed in
+            request.keyring = parsed
+            if context.state != .shutdown { context.redispatch(request) }
+        }
+        return nil
     }
 
     private func addEntity(_ call: CommandCall) throws -> RequestOutcome {

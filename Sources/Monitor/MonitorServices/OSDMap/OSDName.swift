@@ -13,7 +13,7 @@ enum OSDName {
         let digits = text.hasPrefix("osd.") ? String(text.dropFirst(4)) : text
         let number: Int64
         do {
-            number = try CephNumberText.integer(digits)
+            number = if let plain = Int64(digits) { plain } else { try CephNumberText.integer(digits) }
         } catch {
             return .failure(ParseError(message: error.description, code: -1))
         }

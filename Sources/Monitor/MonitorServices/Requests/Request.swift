@@ -25,6 +25,8 @@ public final class Request {
     package let localReply: ((MessageEnvelope) -> Void)?
     /// The parsed command, set once it has passed the access check.
     package var command: (command: Command, arguments: CommandArguments)?
+    /// The input of `auth import`, if another thread has parsed it.
+    var keyring: Result<KeyRing, KeyRingError>?
     package private(set) var hasReply = false
     /// The steps that the request has gone through, with their times, for `ops`.
     public private(set) var events: [(time: Duration, what: String)] = []

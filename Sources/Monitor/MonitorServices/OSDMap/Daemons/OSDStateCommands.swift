@@ -30,6 +30,7 @@ struct OSDStateCommands: OSDMapCommands {
         var status = ""
         var changes = false
         var error: ErrorNumber?
+        var logLines: [String] = []
         /// Edits of the pending map. They run in the order of the OSDs, because any other order takes quadratic time.
         var edits: [Int32: () -> Void] = [:]
     }
@@ -67,6 +68,12 @@ struct OSDStateCommands: OSDMapCommands {
             }
         }
         for osd in batch.edits.keys.sorted() { batch.edits[osd]?() }
+        if !batch.logLines.isEmpty {
+            service.drafts.ifKept {
+                [context, lines = batch.logLines, client = "Client \(call.session.authName) "] in
+                for line in lines { context.runOrPostpone { context.clusterLog(.info, client + line) } }
+            }
+        }
         let reply = CommandReply(code: -(batch.error?.rawValue ?? 0), status: batch.status)
         return batch.changes ? .propose(reply) : .reply(reply)
     }
@@ -75,7 +82,7 @@ struct OSDStateCommands: OSDMapCommands {
         if map.isDown(osd) {
             if batch.isVerbose { batch.status += "osd.\(osd) is already down. " }
         } else {
-            pending.toggle(osd, .up)
+            batch.edits[osd] = { pending.toggle(osd, .up) }
             batch.status += "marked down osd.\(osd). "
             batch.changes = true
         }
@@ -97,14 +104,14 @@ struct OSDStateCommands: OSDMapCommands {
         batch.edits[osd] = { pending.markOut(osd, in: map) }
         batch.status += "marked out osd.\(osd). "
         batch.changes = true
-        var line = "Client \(batch.call.session.authName) marked osd.\(osd) out"
+        var line = "marked osd.\(osd) out"
         if map.isUp(osd) {
             line += ", while it was still marked up"
         } else {
             let span = service.timeouts.downTime(of: osd)
             line += ", after it was down for \(span.components.seconds) seconds"
         }
-        service.drafts.ifKept { [context] in context.clusterLog(.info, line) }
+        batch.logLines.append(line)
     }
 
     private func markIn(_ osd: Int32, _ batch: inout Batch) {
@@ -140,10 +147,10 @@ struct OSDStateCommands: OSDMapCommands {
             return
         }
         if map.isDown(osd) {
-            pending.toggle(osd, .stop)
+            batch.edits[osd] = { pending.toggle(osd, .stop) }
             batch.status += "stop down osd.\(osd). "
         } else {
-            pending.toggle(osd, [.up, .stop])
+            batch.edits[osd] = { pending.toggle(osd, [.up, .stop]) }
             batch.status += "stop osd.\(osd). "
         }
         batch.changes = true

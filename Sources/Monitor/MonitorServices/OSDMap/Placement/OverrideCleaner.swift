@@ -43,7 +43,9 @@ final class OverrideCleaner: OSDMapComponent {
         let (incremental, scope) = (pending.incremental, scope)
         let count =
             scope?.estimatedChecks(on: map) ?? map.pgTemp.count + map.upmapCount + pending.newPGTemp.count
-        guard count > Self.inlineLimit else { return true }
+        // With other weights, CRUSH may exhaust its tries, which makes each check a hundred times slower.
+        let isReweighted = !incremental.newWeight.isEmpty || incremental.crush.readableBytes > 0
+        guard count > (isReweighted ? 0 : Self.inlineLimit) else { return true }
         isRunning = true
         environment.compute { [map, primer, withPrimaries = context.has(.primaryUpmapCleanup)] in
             Self.find(

@@ -27,7 +27,8 @@ struct OverrideScope {
     init(only pgs: Set<PGID>) { (keepsUpmaps, keepsUpSets, changedPGs) = (true, true, pgs) }
 
     func estimatedChecks(on map: OSDMap) -> Int {
-        changedPGs.count + (keepsUpSets ? 0 : map.pgTemp.count) + (keepsUpmaps ? 0 : map.upmapCount)
+        changedPGs.count + (keepsUpSets ? 0 : map.pgTemp.count + map.primaryTemp.count)
+            + (keepsUpmaps ? 0 : map.upmapCount)
     }
 
     /// The next map with only the pg_temp entries that need a check.
@@ -35,8 +36,7 @@ struct OverrideScope {
         guard keepsUpSets else { return next }
         var part = next
         part.pgTemp = changed(next.pgTemp)
-        // The check of a primary_temp reads the PG's pg_temp.
-        for pg in next.primaryTemp.keys { part.pgTemp[pg] = next.pgTemp[pg] }
+        part.primaryTemp = changed(next.primaryTemp)
         return part
     }
 
@@ -59,9 +59,11 @@ extension OSDMap {
 }
 
 extension OSDMap.Incremental {
-    /// The PGs whose pg_temp or upmaps change.
+    /// The PGs whose pg_temp, primary_temp or upmaps change.
     var overriddenPGs: Set<PGID> {
-        var pgs = Set(newPGTemp.keys + newPGUpmap.keys + newPGUpmapItems.keys + newPGUpmapPrimary.keys)
+        var pgs = Set(
+            newPGTemp.keys + newPrimaryTemp.keys + newPGUpmap.keys + newPGUpmapItems.keys
+                + newPGUpmapPrimary.keys)
         for more in [oldPGUpmap, oldPGUpmapItems, oldPGUpmapPrimary] { pgs.formUnion(more) }
         return pgs
     }
