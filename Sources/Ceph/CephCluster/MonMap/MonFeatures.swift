@@ -40,6 +40,12 @@ public struct MonFeatures: OptionSet, Hashable, Sendable {
     public static let persistent = supported
     /// The features that came with 19.2.6 and 20.2.4. Earlier monitors of those releases cannot open a store that has them.
     package static let ofPointReleases: MonFeatures = [.cephxAES256K, .nvmeofBeaconDiff]
+    /// The part of ``ofPointReleases`` that a version of Ceph has, such as `[19, 2, 6]`.
+    package static func backported(to version: [Int]) -> MonFeatures {
+        guard version.lexicographicallyPrecedes([20, 2, 4]) else { return ofPointReleases }
+        return version.first == 19 && !version.lexicographicallyPrecedes([19, 2, 6]) ? .cephxAES256K : []
+    }
+
     /// The features that an operator may set and unset.
     public static let optional: MonFeatures = [.osdMapPrune]
 

@@ -15,6 +15,11 @@ struct Voter {
     /// cluster's.
     var supportsEveryRelease: Bool { metadata[MonitorProgram.metadataKey] != nil }
 
+    /// The numbers of the newer Ceph on the voter's host, such as `[20, 2, 4]`; empty if there is none.
+    fileprivate var upgrade: [Int] {
+        metadata[MonitorProgram.upgradeKey]?.split { !$0.isNumber }.compactMap { Int($0) } ?? []
+    }
+
 }
 
 /// The features, release and mode that all members of a quorum support.
@@ -28,32 +33,34 @@ package struct QuorumTerms {
     /// The newest release that every member supports.
     package var reach: CephRelease
     var mode = QuorumMode.heartbeats
-    /// Whether a member runs ceph-mon. Only the leader knows this.
-    private var hasCephMon = false
-
-    /// The features that the monmap adopts without a command. Features of point releases need a ceph-mon that has them,
-    /// because the ceph-mon that was replaced may lack them.
-    package var automaticFeatures: MonFeatures {
-        hasCephMon ? monFeatures : monFeatures.subtracting(.ofPointReleases)
-    }
+    /// The features that the monmap adopts without a command. Only the leader knows them.
+    package private(set) var automaticFeatures = MonFeatures()
 
     init(features: CephFeatures, monFeatures: MonFeatures, release: CephRelease, reach: CephRelease) {
         (self.features, self.monFeatures, self.release, self.reach) = (features, monFeatures, release, reach)
     }
 
-    /// Computes the terms from the votes. Only the ceph-mon members determine the release, because an operator chose
-    /// a release by installing them. A quorum without ceph-mon keeps the cluster's release, so that ceph-mon can
-    /// still replace its members.
+    /// Computes the terms from the votes. An operator chooses a release by installing Ceph, so the ceph-mon members determine it.
+    /// Without any, the oldest Ceph on the members' hosts does, so that its ceph-mon can still replace them.
     /// - Parameter required: the features that the monmap requires already.
     init(of voters: some Collection<Voter>, at level: CephRelease, required: MonFeatures = []) {
         reach = min(voters.map(\.release).min() ?? level, .newest)
-        release = min(voters.filter { !$0.supportsEveryRelease }.map(\.release).min() ?? level, .newest)
+        let installed =
+            voters.map { CephRelease(rawValue: UInt8(clamping: $0.upgrade.first ?? 0)) }.min() ?? level
+        release = min(
+            voters.filter { !$0.supportsEveryRelease }.map(\.release).min()
+                ?? max(min(installed, reach), level), .newest)
         features = voters.reduce(.all(of: max(release, .pacific))) { $0.intersection($1.features) }
         // Ceph backports features, so its monitors may have more than their release implies.
-        hasCephMon = !voters.allSatisfy(\.supportsEveryRelease)
+        let hasCephMon = !voters.allSatisfy(\.supportsEveryRelease)
         let backported = hasCephMon || release >= .squid ? MonFeatures.cephxAES256K : []
         let offered = MonFeatures.supported(by: release).union(required).union(backported)
         monFeatures = voters.reduce(offered) { $0.intersection($1.monFeatures) }
+        let common = voters.reduce(MonFeatures.ofPointReleases) {
+            $0.intersection(.backported(to: $1.upgrade))
+        }
+        automaticFeatures =
+            hasCephMon ? monFeatures : monFeatures.subtracting(.ofPointReleases.subtracting(common))
         mode = voters.map(\.terms.mode).min() ?? .leases
     }
 }

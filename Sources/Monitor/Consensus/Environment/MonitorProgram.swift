@@ -11,6 +11,9 @@ public struct MonitorProgram: Hashable, Sendable {
     /// The metadata key that identifies a monitor as swift-ceph-mon.
     package static let metadataKey = "monitor_program"
 
+    /// The metadata key with the version of Ceph on a monitor's host. It exists only while that version would upgrade the cluster.
+    package static let upgradeKey = "ceph_version_installed"
+
     public static let own = MonitorProgram(newest: .newest, isCephMon: false)
 
     public init(newest: CephRelease, isCephMon: Bool) {

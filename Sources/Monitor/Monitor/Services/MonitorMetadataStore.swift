@@ -16,6 +16,7 @@ struct MonitorMetadataStore: MonitorComponent {
         values["ceph_version_short"] = values["ceph_version_short"] ?? monitor.version.short
         values["ceph_release"] = monitor.version.release.name
         if !monitor.member.program.isCephMon { values[MonitorProgram.metadataKey] = "swift-ceph-mon" }
+        values[MonitorProgram.upgradeKey] = monitor.installedUpgrade?.short
         values["addrs"] = "\(monmap.monitors[monitor.name]?.publicAddresses ?? EntityAddressVector())"
         return DaemonMetadata(values)
     }

@@ -12,7 +12,9 @@ extension AuthService {
 
     /// The cipher settings of a new cluster. They allow every key that was given to `mkfs`.
     var initialCiphers: CipherSettings? {
-        guard context.release >= .tentacle else { return nil }
+        guard context.release >= .tentacle,
+            MonFeatures.backported(to: context.version.numbers).contains(.cephxAES256K)
+        else { return nil }
         var ciphers = CipherSettings.strict
         let given = (try? initialKeyring())?.keys.values ?? []
         if given.contains(where: { !$0.key.kind.isSecure }) { ciphers.allowed = [.aes, .aes256k] }

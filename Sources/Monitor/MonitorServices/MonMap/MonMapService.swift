@@ -41,15 +41,14 @@ public final class MonMapService: ServiceState, PaxosService {
         pending = context.monmap
         pending.epoch = 1
         pending.created = environment.now
-        pending.ciphers = context.service(AuthService.self).initialCiphers ?? pending.ciphers
+        pending.ciphers = context.service(AuthService.self).initialCiphers ?? CipherSettings()
         pending.lastChanged = pending.created
         pending.minMonRelease = context.release
         // Without initial features, the map gets them once all its monitors are in the quorum, as after an upgrade.
         if !context.options.bool(.mon_debug_no_initial_persistent_features) {
             pending.persistentFeatures = .supported(by: context.release)
-            if context.version.numbers.lexicographicallyPrecedes([20, 2, 4]) {
-                pending.persistentFeatures.subtract(.ofPointReleases)
-            }
+            pending.persistentFeatures.subtract(
+                .ofPointReleases.subtracting(.backported(to: context.version.numbers)))
         }
         environment.log(10, .mon, "create_initial current monmap \(pending.count) monitors")
     }
@@ -64,6 +63,10 @@ public final class MonMapService: ServiceState, PaxosService {
     public func encodePending(into transaction: inout StoreTransaction) throws {
         guard context.monmap.epoch + 1 == pending.epoch || pending.epoch == 1 else {
             throw MonitorStartError("monmap epoch \(pending.epoch) would not follow \(context.monmap.epoch)")
+        }
+        // Until now, every new key was an aes key, whatever the settings said.
+        if pending.epoch > 1, pending.hasCiphers, !context.monmap.hasCiphers {
+            pending.ciphers = CipherSettings()
         }
         let version = UInt64(pending.epoch)
         let value = context.encoded(pending)

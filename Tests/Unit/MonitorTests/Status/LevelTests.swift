@@ -85,4 +85,19 @@ import Testing
         let again = try TestEnvironment.start(environment)
         #expect(again.release == .reef && again.version.release == .reef)
     }
+
+    @Test func `without a ceph-mon, the oldest Ceph on the hosts determines the release and the features`() {
+        func terms(_ installed: String?...) -> QuorumTerms {
+            let voters = installed.map { version in
+                var own = voter(.own)
+                own.metadata[MonitorProgram.upgradeKey] = version
+                return own
+            }
+            return QuorumTerms(of: voters, at: .reef)
+        }
+        #expect(terms("20.2.4", nil).release == .reef && terms("20.2.4", "19.2.6").release == .squid)
+        #expect(terms("20.2.4", "19.2.6").automaticFeatures.intersection(.ofPointReleases) == .cephxAES256K)
+        #expect(terms("20.2.3", "19.2.6").automaticFeatures.isDisjoint(with: .ofPointReleases))
+        #expect(terms("20.2.4", "21.2.0").automaticFeatures == .supported(by: .tentacle))
+    }
 }

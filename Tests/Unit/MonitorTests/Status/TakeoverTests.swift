@@ -94,4 +94,12 @@ import Testing
         try quorum.advance(seconds: 20)
         #expect(leader.clusterLog.count { $0.message.hasPrefix("the clock of mon.1") } == 2)
     }
+
+    @Test func `a new cluster that enforces no ciphers stores none that forbid its keys`() throws {
+        var map = try TestEnvironment.newCluster(release: .squid).0.monmap
+        map.ciphers = .strict
+        let environment = TestEnvironment()
+        try environment.memory.apply(MonitorMkfs(monmap: map, keyring: nil).transaction)
+        #expect(try TestEnvironment.start(environment).monmap.ciphers.allowed.contains(.aes))
+    }
 }
