@@ -27,7 +27,10 @@ spec:
           # The default for an image without a tag is Always, which ignores an image that was loaded onto the node.
           imagePullPolicy: IfNotPresent
           # monctl learns about new monitors from the monmap, so the initial addresses are sufficient.
-          command: [monctl, --mon-host, $(MON_HOST), --keyring, /keyring/keyring, follow, /archive/cluster]
+          command: [monctl, --mon-host, $(MON_HOST), --keyring, /keyring/keyring, follow, /archive/cluster, --listen, "0.0.0.0:9289"]
+          # The pod is not ready while no monitor admits it, or the archive cannot be written.
+          readinessProbe: {httpGet: {path: /readyz, port: 9289}, periodSeconds: 30}
+          livenessProbe: {httpGet: {path: /healthz, port: 9289}, periodSeconds: 30, failureThreshold: 10}
           env:
             - {name: MON_HOST, valueFrom: {secretKeyRef: {name: rook-ceph-config, key: mon_host}}}
           volumeMounts:

@@ -69,7 +69,7 @@ struct ConnectionOptions: ParsableArguments {
         if let monHost { overrides.append(("mon_host", monHost)) }
         var configuration = try MonClientConfiguration(
             file: path, name: entity ?? name, cluster: cluster, overrides: overrides)
-        if let warning = configuration.keyringWarning { Terminal.note(warning) }
+        for warning in configuration.warnings { Terminal.note(warning) }
         configuration.services.append(.mds)
         return configuration
     }

@@ -77,7 +77,7 @@ final class ArchivePages: Sendable {
             }
         default:
             let text =
-                "not found; try \(live == nil ? "" : "/metrics, /healthz, ")/, /page.json or /line.json\n"
+                "not found; try \(live == nil ? "" : "/metrics, /healthz, /readyz, ")/, /page.json or /line.json\n"
             return rendering.makeSucceededFuture(WebResponse(text, status: .notFound))
         }
     }

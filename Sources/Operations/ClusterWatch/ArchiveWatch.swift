@@ -125,6 +125,12 @@ package final class ArchiveWatch: Sendable {
                 size: Archive.size(of: settings.archive.path))
             return web.makeSucceededFuture(WebResponse(text))
         case "/healthz": return web.makeSucceededFuture(WebResponse("ok\n"))
+        case "/readyz":
+            let isCurrent = follower.hasRecentReply && follower.current.writeFailure == nil
+            return web.makeSucceededFuture(
+                isCurrent
+                    ? WebResponse("ok\n")
+                    : WebResponse("the archive is not current; see the log\n", status: .serviceUnavailable))
         default:
             guard audience.includes(request) else {
                 return web.makeSucceededFuture(.localHostOnly)

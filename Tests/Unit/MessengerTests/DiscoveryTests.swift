@@ -1,3 +1,4 @@
+import CephEncoding
 import CephTypes
 import Testing
 
@@ -13,7 +14,7 @@ import Testing
         let head: [UInt8] = [0, 1, 0x81, 0x80, 0, 1, 0, 2, 0, 0, 0, 0]
         let question = name("_ceph-mon._tcp.example.com") + [0, 33, 0, 1]
         func record(_ priority: UInt8, _ port: UInt16, _ host: [UInt8]) -> [UInt8] {
-            let data = [0, priority, 0, 0, UInt8(port >> 8), UInt8(port & 0xff)] + host
+            let data = [0, priority, 0, 5, UInt8(port >> 8), UInt8(port & 0xff)] + host
             return [0xc0, 12, 0, 33, 0, 1, 0, 0, 0, 60, 0, UInt8(data.count)] + data
         }
         // `example.com` begins after the header and `_ceph-mon._tcp`.
@@ -39,5 +40,25 @@ import Testing
             bytes[index] = 0xff
             #expect(ServiceRecords(bytes).sorted.count <= 2)
         }
+    }
+
+    @Test(arguments: [false, true]) func `a record yields one monitor, in the family that the cluster binds`(
+        isIPv6: Bool
+    ) throws {
+        let addresses = try MonHost.resolve("[fd00::1]:3300,10.0.0.1:3300")
+        let monitor = ServiceRecords(Self.answer).sorted[0].monitor(at: addresses, prefersIPv6: isIPv6)
+        #expect(
+            monitor
+                == MonInfo(name: "mon1", publicAddresses: addresses[isIPv6 ? 0 : 1], priority: 10, weight: 5))
+    }
+
+    @Test func `a client tries monitors by priority, and then in proportion to their weights`() {
+        let monitors = [
+            MonInfo(name: "far", priority: 2, weight: 99), MonInfo(name: "light", weight: 1),
+            MonInfo(name: "heavy", weight: 9),
+        ]
+        let orders = (0..<1000).map { _ in MonClient.huntingOrder(of: monitors).map(\.name) }
+        #expect(orders.allSatisfy { $0.last == "far" })
+        #expect((800...980).contains(orders.count { $0.first == "heavy" }))
     }
 }

@@ -2,6 +2,7 @@ import CephAuth
 import CephEncoding
 import CephMessages
 import CephTypes
+import Glibc
 import NIOCore
 
 // Finding a monitor, and handling its messages.
@@ -51,17 +52,31 @@ extension MonClient {
     /// The monitors to try, last first. Until there is a monmap, the v1 addresses are tried too, because a host
     /// that is named without a port may run a monitor that speaks only msgr v1.
     private func candidates(_ state: State) -> [EntityAddressVector] {
-        var known = known(state).shuffled()
+        var known = known(state)
         // The monitor that ended the last session may be stalled, and would cost a whole timeout.
-        _ = known.partition { monitor in !monitor.addresses.contains { $0.socket == state.lostMonitor } }
+        if let lost = known.firstIndex(where: { $0.addresses.contains { $0.socket == state.lostMonitor } }) {
+            known.insert(known.remove(at: lost), at: 0)
+        }
         guard state.monMap == nil else { return known }
         let older = known.filter { $0.msgr2 != nil }.compactMap(\.legacy).map { EntityAddressVector([$0]) }
         return older + known
     }
 
-    /// All known monitors: those of the monmap, or the configured ones before there is one.
+    /// Orders monitors by priority, and randomly in proportion to their weights within one priority (RFC 2782).
+    static func huntingOrder(of monitors: [MonInfo]) -> [MonInfo] {
+        monitors.map { (monitor: $0, wait: -log(Double.random(in: 0..<1)) / max(Double($0.weight), 0.001)) }
+            .sorted { ($0.monitor.priority, $0.wait) < ($1.monitor.priority, $1.wait) }.map(\.monitor)
+    }
+
+    /// All known monitors, best last: those of the monmap, or the configured ones before there is one.
     private func known(_ state: State) -> [EntityAddressVector] {
-        let all = state.monMap?.monitors.map(\.value.publicAddresses) ?? configuration.monitors
+        let monitors =
+            state.monMap?.monitors.values
+            ?? configuration.monitors.map { addresses in
+                configuration.discovered.first { $0.publicAddresses == addresses }
+                    ?? MonInfo(publicAddresses: addresses)
+            }
+        let all = Self.huntingOrder(of: monitors).reversed().map(\.publicAddresses)
         guard let kind = configuration.onlyKind else { return all }
         return all.map { EntityAddressVector($0.addresses.filter { $0.kind == kind }) }
             .filter { !$0.addresses.isEmpty }

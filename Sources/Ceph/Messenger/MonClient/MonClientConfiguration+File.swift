@@ -21,21 +21,32 @@ extension MonClientConfiguration {
         guard let entity = AuthEntityName(name) else {
             throw ClusterFileError("'\(name)' is not a user name: it needs a type, as in client.admin")
         }
-        var options = try Self.options(file: path, of: entity, cluster: cluster, isDaemon: false)
+        let file = try Self.read(path)
+        var options = MonitorOptions(identity: .init(name: entity, cluster: cluster), isDaemon: false)
+        self.init(monitors: [], name: entity, keyring: KeyRing())
+        warnings = options.read(file).map { "\(path ?? ""): \($0)" }
         for (name, value) in overrides { try options.set(name, to: value, at: .cmdline) }
-        var monitors = try MonHost.resolve(options.string(.mon_host))
-        if monitors.isEmpty {
-            monitors = MonHost.discover(options.string(.mon_dns_srv_name)).map(\.addresses)
-        }
-        guard !monitors.isEmpty else {
-            throw ClusterFileError(
-                "\(path ?? "the command line") names no monitor: mon_host is not set, and DNS has no SRV records for monitors"
-            )
-        }
-        let (keyring, file) = try Self.keyring(options, path, of: entity)
-        self.init(monitors: monitors, name: entity, keyring: keyring)
-        keyringWarning = keyring.exposureWarning(forFile: file)
         policy = AuthPolicy(ownType: .client, options: options)
+        try findMonitors(options, file, path)
+        try findKey(
+            options, path, isRequired: entity.type == .mon || overrides.contains { $0.name == "keyring" })
+    }
+
+    private mutating func findMonitors(_ options: MonitorOptions, _ file: ConfigFile, _ path: String?) throws
+    {
+        monitors = try MonHost.resolve(
+            [options.string(.mon_host_override), options.string(.mon_host)].first { !$0.isEmpty } ?? "")
+        guard monitors.isEmpty else { return }
+        for (section, values) in file.sections where section.hasPrefix("mon.") {
+            monitors += try MonHost.resolve(values["mon_addr"] ?? "")
+        }
+        guard monitors.isEmpty else { return }
+        discovered = MonHost.discover(options)
+        monitors = discovered.map(\.publicAddresses)
+        guard monitors.isEmpty else { return }
+        throw ClusterFileError(
+            "\(path ?? "the command line") names no monitor: mon_host is not set, and DNS has no SRV records for monitors"
+        )
     }
 
     /// Reads the options that a `ceph.conf` sets for one entity.
@@ -45,17 +56,14 @@ extension MonClientConfiguration {
     ) throws -> MonitorOptions {
         var options = MonitorOptions(
             identity: MonitorOptions.Identity(name: name, cluster: cluster), isDaemon: isDaemon)
-        guard let path else { return options }
-        let file: ConfigFile
-        do {
-            file = try ConfigFile(saved: Data(try contents(of: path)))
-        } catch let error as ClusterFileError {
-            throw error
-        } catch {
-            throw ClusterFileError("\(path): \(error)")
-        }
-        for complaint in options.read(file) { throw ClusterFileError("\(path): \(complaint)") }
+        _ = options.read(try read(path))
         return options
+    }
+
+    private static func read(_ path: String?) throws -> ConfigFile {
+        guard let path else { return ConfigFile() }
+        let bytes = try contents(of: path)
+        do { return try ConfigFile(saved: bytes) } catch { throw ClusterFileError("\(path): \(error)") }
     }
 
     private static func contents(of path: String) throws(ClusterFileError) -> [UInt8] {
@@ -70,28 +78,56 @@ extension MonClientConfiguration {
         throw ClusterFileError("cannot read \(path): not a regular file")
     }
 
-    private static func keyring(
-        _ options: MonitorOptions, _ path: String?, of entity: AuthEntityName
-    ) throws -> (KeyRing, file: String) {
-        let directory = FileSystem.parent(of: FileSystem.absolute(path ?? "ceph.conf"))
-        let names = options.expand(options.string(.keyring)).split(separator: ",").map(String.init)
-        for name in names {
-            let file = name.hasPrefix("/") ? name : "\(directory)/\(name)"
-            guard FileSystem.exists(file) else { continue }
-            let data = try contents(of: file)
-            guard let ring = try? KeyRing(bytes: ByteBuffer(bytes: data)) else {
-                // The parser's error is omitted because it could reveal the key.
-                throw ClusterFileError("\(file) is not a keyring, or contains a corrupt key")
-            }
-            guard ring.keys[entity] != nil || entity.type == .mon else {
-                throw ClusterFileError(
-                    "\(file) has no key for \(entity): pass the right keyring with --keyring")
-            }
-            return (ring, file)
+    /// Takes the key from `key`, `keyfile` or the first keyring that exists.
+    /// - Parameter isRequired: whether a keyring must exist even if the cluster may do without cephx.
+    private mutating func findKey(_ options: MonitorOptions, _ path: String?, isRequired: Bool) throws {
+        guard isRequired || policy.clientMethods.contains(.cephx) else { return }
+        if !isRequired, let key = try Self.givenKey(options) {
+            keyring.keys[name, default: EntityAuth()].key = key
+            return
         }
-        throw ClusterFileError(
-            "no keyring found for \(entity) (tried \(names.joined(separator: ", "))); pass one with --keyring"
-        )
+        let directory = FileSystem.parent(of: FileSystem.absolute(path ?? "ceph.conf"))
+        let list = options.expand(options.string(.keyring))
+        let names = list.split(separator: ",")
+        // Ceph also splits at spaces, which would break a path that has one.
+        let files = (names + list.split { ",; \t".contains($0) }).map {
+            $0.hasPrefix("/") ? "\($0)" : "\(directory)/\($0)"
+        }
+        if let file = files.first(where: FileSystem.exists) { return try readKeyring(file) }
+        let error = ClusterFileError(
+            "no keyring found for \(name) (tried \(names.joined(separator: ", "))); pass one with --keyring")
+        guard !isRequired, policy.clientMethods.contains(.none) else { throw error }
+        (policy.clientMethods, missingKeyring) = ([.none], error)
+    }
+
+    private static func givenKey(_ options: MonitorOptions) throws -> CryptoKey? {
+        var (text, file) = (options.string(.key), options.expand(options.string(.keyfile)))
+        if text.isEmpty, !file.isEmpty {
+            text = String(cephBytes: try contents(of: file)).filter { !$0.isWhitespace }
+        }
+        guard !text.isEmpty else { return nil }
+        guard let key = CryptoKey(base64: text) else {
+            throw ClusterFileError(
+                "the option key or keyfile has no valid key; 'ceph auth get-key' prints one")
+        }
+        return key
+    }
+
+    package mutating func reloadKeyring() throws { if let keyringFile { try readKeyring(keyringFile) } }
+
+    private mutating func readKeyring(_ file: String) throws {
+        let data = try Self.contents(of: file)
+        guard let ring = try? KeyRing(bytes: ByteBuffer(bytes: data)) else {
+            // The parser's error is omitted because it could reveal the key.
+            throw ClusterFileError("\(file) is not a keyring, or contains a corrupt key")
+        }
+        guard ring.keys[name] != nil || name.type == .mon else {
+            throw ClusterFileError("\(file) has no key for \(name): pass the right keyring with --keyring")
+        }
+        (keyring, keyringFile) = (ring, file)
+        if let warning = ring.exposureWarning(forFile: file), !warnings.contains(warning) {
+            warnings.append(warning)
+        }
     }
 }
 

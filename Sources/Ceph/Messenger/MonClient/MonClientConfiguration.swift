@@ -36,8 +36,13 @@ public struct MonClientConfiguration: Sendable {
     package var number: Int64 = -1
     /// Called whenever a monitor has accepted this client.
     package var onSession: (@Sendable () -> Void)?
-    /// A warning about the keyring's file, which the program should print.
-    package var keyringWarning: String?
+    /// Warnings about the configuration file and the keyring, which the program should print.
+    package var warnings: [String] = []
+    /// Set if no keyring was found, so that only a cluster without cephx accepts this client.
+    package var missingKeyring: ClusterFileError?
+    var keyringFile: String?
+    /// The DNS records of ``monitors``, for their priorities and weights.
+    var discovered: [MonInfo] = []
     /// See ``MessengerConfiguration/log``.
     public var log: (@Sendable (_ level: Int, _ line: String) -> Void)?
 

@@ -3,28 +3,19 @@ import CephEncoding
 import CephTypes
 
 extension MonHost {
-    /// A monitor found through DNS, which is used when `mon_host` is empty.
-    public struct Discovered: Hashable, Sendable {
-        public var name: String
-        public var addresses: EntityAddressVector
-    }
-
     /// The monitors in the records `_ceph-mon._tcp` (`MonMap::init_with_dns_srv`); none if there are no such records.
-    /// - Parameter service: `mon_dns_srv_name`: `ceph-mon`, or `ceph-mon_example.com` with a domain.
-    public static func discover(_ service: String, forNewCluster isNew: Bool = false) -> [Discovered] {
-        let parts = service.split(separator: "_", maxSplits: 1).map(String.init)
+    /// `mon_dns_srv_name` is `ceph-mon`, or `ceph-mon_example.com` with a domain.
+    package static func discover(_ options: MonitorOptions, forNewCluster isNew: Bool = false) -> [MonInfo] {
+        let parts = options.string(.mon_dns_srv_name).split(separator: "_", maxSplits: 1).map(String.init)
         guard let name = parts.first else { return [] }
         let domain = parts.count > 1 ? ".\(parts[1])" : ""
         var answer = [UInt8](repeating: 0, count: 64 << 10)
         // Class IN, type SRV.
         let length = res_search("_\(name)._tcp\(domain)", 1, 33, &answer, Int32(answer.count))
         guard length > 0 else { return [] }
-        let records = ServiceRecords(answer.prefix(Int(length))).sorted
-        return records.flatMap { record -> [Discovered] in
-            let text = "\(record.host):\(record.port)"
-            let found = (try? resolve(text, forNewCluster: isNew)) ?? []
-            let short = String(record.host.prefix { $0 != "." })
-            return found.map { Discovered(name: short, addresses: $0) }
+        return ServiceRecords(answer.prefix(Int(length))).sorted.compactMap { record in
+            let found = (try? resolve("\(record.host):\(record.port)", forNewCluster: isNew)) ?? []
+            return record.monitor(at: found, prefersIPv6: options.bool(.ms_bind_ipv6))
         }
     }
 }
@@ -33,8 +24,21 @@ extension MonHost {
 struct ServiceRecords {
     struct Record: Hashable {
         var priority: UInt16
+        var weight: UInt16
         var port: UInt16
         var host: String
+
+        /// Takes one of the host's addresses. The other family counts only if the host has no address of the preferred one.
+        func monitor(at addresses: [EntityAddressVector], prefersIPv6: Bool) -> MonInfo? {
+            let preferred = addresses.first {
+                ($0.front.socket.family == CephEncoding.SocketAddress.ipv6) == prefersIPv6
+            }
+            return (preferred ?? addresses.first).map {
+                MonInfo(
+                    name: String(host.prefix { $0 != "." }), publicAddresses: $0, priority: priority,
+                    weight: weight)
+            }
+        }
     }
 
     private let bytes: [UInt8]
@@ -58,10 +62,11 @@ struct ServiceRecords {
             }
             let data = start + 10
             position = data + Int(size)
-            guard type == 33, let priority = word(data), let port = word(data + 4),
+            guard type == 33, let priority = word(data), let weight = word(data + 2),
+                let port = word(data + 4),
                 let host = name(at: data + 6)?.text, !host.isEmpty
             else { continue }
-            records.append(Record(priority: priority, port: port, host: host))
+            records.append(Record(priority: priority, weight: weight, port: port, host: host))
         }
     }
 

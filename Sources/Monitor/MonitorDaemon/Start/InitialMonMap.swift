@@ -70,9 +70,8 @@ enum InitialMonMap {
         }
         if map.count == 0 { try addSections(of: configuration, to: &map) }
         if map.count == 0 {
-            let service = configuration.options.string(.mon_dns_srv_name)
-            for monitor in MonHost.discover(service, forNewCluster: true) {
-                _ = map.add(MonInfo(name: monitor.name, publicAddresses: monitor.addresses))
+            for monitor in MonHost.discover(configuration.options, forNewCluster: true) {
+                _ = map.add(monitor)
             }
         }
         map.strategy = MonMap.ElectionStrategy(

@@ -106,6 +106,7 @@ package struct CommandSession: Sendable {
                 case .failure(let error as MonClientError) where awaited.isDaemon:
                     throw ClientError(description: "\(error)\n\(advice(awaited))")
                 case .failure(MonClientError.authentication):
+                    if let error = configuration.missingKeyring { throw error }
                     throw ClientError(
                         description:
                             "cannot connect as \(configuration.name): authentication failed: wrong or unknown key; "

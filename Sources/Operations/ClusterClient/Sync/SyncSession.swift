@@ -31,7 +31,7 @@ package final class SyncSession {
 
     /// Whether a part of a full copy has been written, so that another monitor cannot take over.
     private(set) var hasBegun = false
-    private let configuration: MonClientConfiguration
+    private var configuration: MonClientConfiguration
     private let group: any EventLoopGroup
     private let callbacks: ClientCallbacks
     private let identity: SyncIdentity
@@ -57,6 +57,9 @@ package final class SyncSession {
         replies = SyncReplies()
         events = replies.events.makeAsyncIterator()
     }
+
+    /// Reads the keyring again for the next connection, because upgrades rotate the `mon.` key.
+    package func reloadKeyring() throws { try configuration.reloadKeyring() }
 
     /// Disconnects from the current monitor, and connects to another.
     package func open(_ monitor: EntityAddressVector) async throws {

@@ -76,7 +76,10 @@ package final class Follower {
                     reportFailure("\(monitor): \(error)")
                 }
             }
-            if !reportedFailures.isEmpty { learnAddresses() }
+            if !reportedFailures.isEmpty {
+                learnAddresses()
+                do { try session.reloadKeyring() } catch { reportFailure("\(error)") }
+            }
             try await Task.sleep(for: .seconds(1))
         }
     }
