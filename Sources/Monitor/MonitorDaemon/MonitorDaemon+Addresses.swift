@@ -13,14 +13,11 @@ extension MonitorDaemon {
         let delay: UInt16 = options.int(.ms_bind_retry_delay)
         while true {
             do {
-                return try await messenger.bind(addresses.bound, announcing: addresses.announced)
-            } catch let error as IOError {
-                let text =
-                    "cannot listen at \(addresses.bound): \(Self.reason(error))\(Self.advice(error.errnoCode))"
-                guard attemptsLeft > 1 else { throw UsageError(text) }
+                return try await steps.bind(messenger, to: addresses)
+            } catch let error as UsageError where attemptsLeft > 1 {
                 attemptsLeft -= 1
-                log.note("\(text); retrying in \(delay) s", level: -1)
-                guard try await pause(.seconds(Int64(delay))) else { throw UsageError(text) }
+                log.note("\(error); retrying in \(delay) s", level: -1)
+                guard try await pause(.seconds(Int64(delay))) else { throw error }
             }
         }
     }

@@ -20,6 +20,7 @@ public final class MonitorDaemon: @unchecked Sendable {
     let loop: any EventLoop
     let log: FileLog
     let daemonStore: DaemonStore
+    var steps: StartSteps { StartSteps(configuration: configuration) }
     private var store: GuardedStore { daemonStore.database }
     /// Set on the loop if the monitor has stopped to start again on another store.
     var storeChange: StoreChange?
@@ -48,10 +49,11 @@ public final class MonitorDaemon: @unchecked Sendable {
         group = MultiThreadedEventLoopGroup(numberOfThreads: Self.loops(configuration.options))
         loop = group.next()
         descriptors = .raise()
-        try StoreTasks.requireFreeSpace(configuration)
+        let steps = StartSteps(configuration: configuration)
+        try steps.requireOptions()
+        try steps.requireFiles()
         // An operator who starts the monitor on an almost full disk needs the reserve to delete data.
         DiskReserve(directory: configuration.dataDirectory).release(ifLeft: 128 << 20)
-        try StoreTasks.requireConsentToSync(configuration)
         daemonStore = try DaemonStore(configuration, after: handover, log: log)
         // Report the engine of the existing store, not the default for new stores.
         try configuration.options.set(
@@ -193,11 +195,10 @@ public final class MonitorDaemon: @unchecked Sendable {
                 "ignoring auth_supported, which was removed in 20.2; use auth_cluster_required, "
                     + "auth_service_required and auth_client_required", level: -1)
         }
-        let own = try OwnAddresses(configuration, assigningTo: monitor)
+        let own = try steps.locate(monitor)
         if !monitor.monmap.contains(configuration.id) {
             note("mon.\(configuration.id) does not exist in monmap, will attempt to join an existing cluster")
         }
-        try monitor.requestCrushLocation(configuration.commandLine.crushLocation)
         environment.logPrefix = { monitor.logPrefix(for: $0) }
         note(
             "starting mon.\(configuration.id) rank \(monitor.rank) at public addrs \(own.announced) at bind addrs "
@@ -270,20 +271,8 @@ public final class MonitorDaemon: @unchecked Sendable {
                     level: -1)
             }
         }
-        if let address = configuration.commandLine.metricsAddress {
-            guard let endpoint = WebAddress(address) else {
-                throw UsageError("--metrics-addr takes HOST:PORT, such as 127.0.0.1:9293, not \(address)")
-            }
-            do {
-                self.metrics = try await WebServer.open(endpoint, on: loop) { [loop] question in
-                    loop.submit { metrics.value.answer(question) }
-                }.get()
-            } catch let error as IOError {
-                let advice =
-                    Errno(rawValue: error.errnoCode) == .addressInUse
-                    ? "; 'ss -ltnp' shows the process that uses it" : ""
-                throw UsageError("--metrics-addr \(address): \(Self.reason(error))\(advice)")
-            }
+        self.metrics = try await steps.openMetrics(on: loop) { [loop] request in
+            loop.submit { metrics.value.answer(request) }
         }
     }
 

@@ -55,7 +55,7 @@ package struct WebRequest: Sendable {
 /// The address on which a ``WebServer`` listens.
 package struct WebAddress: Sendable {
     package let host: String
-    package let port: Int
+    package var port: Int
 
     /// - Parameter text: `HOST:PORT`, `[::1]:9293`, or only a port, to listen on all addresses.
     /// - Returns: nil for anything else.

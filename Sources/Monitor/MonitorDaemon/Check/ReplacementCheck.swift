@@ -1,8 +1,12 @@
 import CephAuth
 import CephEncoding
+import CephMessages
 import CephTypes
+import Messenger
 import Monitor
 import MonitorStore
+import NIOCore
+import NIOPosix
 import SystemSupport
 
 /// `--check`: takes the steps of a start on a snapshot of the store, which may belong to a running monitor.
@@ -17,21 +21,36 @@ struct ReplacementCheck {
     private let configuration: DaemonConfiguration
     private var findings: [(subject: String, verdict: Verdict, text: String)] = []
 
-    init(_ configuration: DaemonConfiguration) {
+    private var steps: StartSteps { StartSteps(configuration: configuration) }
+
+    /// - Parameter privileges: are dropped once the store is read, which may have files that a start would hand over first.
+    init(_ configuration: DaemonConfiguration, _ privileges: Privileges) async throws {
         self.configuration = configuration
-        do {
-            let (monitor, directory) = try loadStore()
-            let host = HostCheck(configuration, database: directory.database)
-            require("files") { try host.checkFiles() }
-            require("address") { try host.checkAddresses(of: monitor) }
-            require("key") { try Self.checkKey(of: monitor, configuration) }
-            checkOptions(monitor.options, engine: directory.engine)
-            checkWayBack(monitor.monmap, engine: directory.engine)
-            add("peers", .unchecked, "no other monitor was contacted; see 'ceph quorum_status'")
-        } catch {
-            add("store", .failed, "\(error)")
-            add("the rest", .unchecked, "files, address, key, options and the way back depend on the store")
+        let prepared = privileges.pathsToPrepare(configuration)
+        if let warning = steps.enterDirectory() { add("options", .warning, warning) }
+        let loaded = examineStore()
+        let keyring =
+            prepared.contains("\(configuration.dataDirectory)/keyring") ? configuration.monitorKeyring : nil
+        let isRunning = (try? StoreHolder.find(of: "\(configuration.dataDirectory)/store.db")) != nil
+        try privileges.take()
+        require("files") { [steps] in
+            try steps.requireFiles(except: prepared)
+            return "writable for \(Accounts.ofProcess), with enough free space"
         }
+        guard let (monitor, directory) = loaded else {
+            checkOptions(configuration.options)
+            add("the rest", .unchecked, "address, key and the way back depend on the store")
+            return
+        }
+        do {
+            add(
+                "address", .passed,
+                try await Self.listen(at: steps.locate(monitor), steps, anyPort: isRunning))
+        } catch { add("address", .failed, "\(error)") }
+        checkKey(of: monitor, keyring ?? configuration.monitorKeyring)
+        checkOptions(monitor.options)
+        checkWayBack(monitor, engine: directory.engine)
+        add("peers", .unchecked, "no other monitor was contacted; see 'ceph quorum_status'")
     }
 
     var hasPassed: Bool { !findings.contains { $0.verdict == .failed } }
@@ -50,17 +69,28 @@ struct ReplacementCheck {
         do { add(subject, .passed, try check()) } catch { add(subject, .failed, "\(error)") }
     }
 
+    private mutating func examineStore() -> (Monitor, MonitorDirectory)? {
+        do {
+            if case .intact = try steps.verifyStore(tableTime: .zero) { return try loadStore() }
+            add(
+                "store", .warning,
+                "the log ends in a write that was never acknowledged, which a start removes")
+        } catch {
+            let isCorrupt = (error as? StoreError)?.meansLostData == true
+            let isRepaired =
+                isCorrupt
+                && SelfRepair.isPossible(configuration, RepairFiles(directory: configuration.dataDirectory))
+            add(
+                "store", .failed,
+                "\(error)" + (isRepaired ? "; a start would wait to copy the store of a quorum" : ""))
+        }
+        return nil
+    }
+
     private mutating func loadStore() throws -> (Monitor, MonitorDirectory) {
         let path = configuration.dataDirectory
         try StoreTasks.requireStore(in: path)
         let directory = try MonitorDirectory(path: path)
-        // The logs of a running monitor may end within a write, so only a stopped monitor's can be judged.
-        if try StoreHolder.find(of: directory.database) == nil {
-            _ = try StoreVerification.run(on: directory, in: path)
-        }
-        guard !RepairFiles(directory: path).hasDiverged else {
-            throw UsageError("a scrub found that \(path) differs from the stores of a majority")
-        }
         let store = try SnapshotStore(path: directory.database)
         try StoreTasks.requireMagic(in: store, of: path)
         var count = 0
@@ -75,25 +105,48 @@ struct ReplacementCheck {
         return (monitor, directory)
     }
 
-    private static func checkKey(of monitor: Monitor, _ configuration: DaemonConfiguration) throws -> String {
-        guard AuthPolicy(options: monitor.options).clusterMethods.contains(.cephx) else {
-            return "monitors do not use cephx"
+    /// Opens the sockets of a start, which admit no peer, and closes them.
+    /// - Parameter anyPort: whether free ports stand in for those that the running monitor holds.
+    private static func listen(at own: OwnAddresses, _ steps: StartSteps, anyPort: Bool) async throws
+        -> String
+    {
+        var tried = own
+        for index in tried.bound.addresses.indices where anyPort {
+            tried.bound.addresses[index].socket.port = 0
         }
-        let auth = monitor.service(AuthService.self)
-        auth.keyring = configuration.monitorKeyring
-        guard auth.auth(of: AuthEntityName(.mon)) != nil else {
-            throw UsageError(
-                "neither the store nor \(configuration.dataDirectory)/keyring has the mon. key; copy that file from another monitor"
-            )
-        }
-        return "found the mon. key"
+        let loop = MultiThreadedEventLoopGroup.singleton.next()
+        let settings = MessengerConfiguration(
+            name: EntityName(.mon, -1), nonce: 0, policies: PolicySet(standard: .losslessClient()))
+        let messenger = Messenger(group: loop, configuration: settings, dispatcher: NoPeers())
+        try await steps.bind(messenger, to: tried)
+        try await steps.openMetrics(on: loop, anyPort: anyPort) { _ in
+            loop.makeFailedFuture(CancellationError())
+        }?.close()
+        await messenger.shutdown()
+        return "would bind \(own.bound)"
+            + (own.bound == own.announced ? "" : " and announce \(own.announced)")
     }
 
-    private mutating func checkOptions(_ options: MonitorOptions, engine: StoreEngine) {
+    /// A monitor without the key starts, but cannot join any other.
+    private mutating func checkKey(of monitor: Monitor, _ keyring: KeyRing) {
+        guard AuthPolicy(options: monitor.options).clusterMethods.contains(.cephx) else {
+            return add("key", .passed, "monitors do not use cephx")
+        }
+        let auth = monitor.service(AuthService.self)
+        auth.keyring = keyring
+        guard auth.auth(of: AuthEntityName(.mon)) == nil else {
+            return add("key", .passed, "found the mon. key")
+        }
+        add(
+            "key", monitor.monmap.ranks == [configuration.id] ? .warning : .failed,
+            "neither the store nor \(configuration.dataDirectory)/keyring has the mon. key; copy that file from another monitor"
+        )
+    }
+
+    private mutating func checkOptions(_ options: MonitorOptions) {
         let count = findings.count
         do {
-            try StoreTasks.requireConsentToSync(configuration)
-            if engine == .rocksdb { try StoreOptions(configuration.options).rocksdb.validate() }
+            try steps.requireOptions()
         } catch {
             add("options", .failed, "\(error)")
         }
@@ -106,14 +159,17 @@ struct ReplacementCheck {
         if findings.count == count { add("options", .passed, "none of the options without effect is set") }
     }
 
-    private mutating func checkWayBack(_ monmap: MonMap, engine: StoreEngine) {
-        switch WayBack(
-            to: configuration.installed, monmap: monmap, engine: engine,
-            directory: configuration.dataDirectory)
-        {
+    private mutating func checkWayBack(_ monitor: Monitor, engine: StoreEngine) {
+        switch WayBack(for: monitor, configuration, engine: engine) {
         case .open(let text): add("way back", .passed, text)
         case .closed(let text): add("way back", .warning, text)
         case .unknown(let text): add("way back", .unchecked, text)
         }
     }
+}
+
+private final class NoPeers: Dispatcher {
+    func messengerReady(_ connection: Connection) {}
+    func received(_ message: MessageEnvelope, on connection: Connection, reservation: MessageReservation) {}
+    func reset(_ connection: Connection, _ kind: ResetKind) {}
 }

@@ -1,7 +1,9 @@
+import CephAuth
 import CephEncoding
 import CephTypes
 import Monitor
 import MonitorStore
+import SystemSupport
 
 /// Whether the installed `ceph-mon` could take a store over from swift-ceph-mon.
 enum WayBack: Equatable {
@@ -15,8 +17,8 @@ enum WayBack: Equatable {
             return
         }
         let (name, release) = ("ceph-mon \(version.short)", installed.release)
-        let hasCiphers = !version.numbers.lexicographicallyPrecedes(
-            release == .squid ? [19, 2, 6] : [20, 2, 4])
+        let lacking = monmap.requiredFeatures.intersection(.ofPointReleases).subtracting(
+            .backported(to: version.numbers))
         if engine == .leveldb, release >= .quincy {
             self = .closed(
                 "\(name) cannot open LevelDB; first run 'monstore-tool \(directory) convert --to rocksdb'")
@@ -25,10 +27,45 @@ enum WayBack: Equatable {
         } else if release.rawValue - monmap.level.rawValue > 2 {
             self = .closed(
                 "\(name) cannot upgrade from \(monmap.level), which is more than two releases older")
-        } else if monmap.hasCiphers, !hasCiphers {
-            self = .closed("the monmap requires cephx_auth_aes256k, which \(name) lacks")
+        } else if let feature = lacking.names.first {
+            self = .closed("the monmap requires \(feature), which \(name) lacks")
         } else {
             self = .open("\(name) supports this store's backend, release and features")
         }
+    }
+
+    /// Also judges the files and keys that ceph-mon would read.
+    init(for monitor: Monitor, _ configuration: DaemonConfiguration, engine: StoreEngine) {
+        self.init(
+            to: configuration.installed, monmap: monitor.monmap, engine: engine,
+            directory: configuration.dataDirectory)
+        guard case .open = self, let version = configuration.installed?.version,
+            let obstacle = configuration.fileObstacle ?? Self.keyObstacle(monitor, configuration, version)
+        else { return }
+        self = .closed("ceph-mon \(version.short) \(obstacle)")
+    }
+
+    private static func keyObstacle(
+        _ monitor: Monitor, _ configuration: DaemonConfiguration, _ version: ProgramVersion
+    ) -> String? {
+        let policy = AuthPolicy(options: monitor.options)
+        guard (policy.clusterMethods + policy.serviceMethods).contains(.cephx) else { return nil }
+        let (path, own) = ("\(configuration.dataDirectory)/keyring", AuthEntityName(.mon))
+        var keys = monitor.service(AuthService.self).keyServer?.data.secrets ?? [:]
+        let file = FileSystem.contents(ofRegularFile: path).flatMap {
+            try? KeyRing(text: String(cephBytes: $0))
+        }
+        guard let key = keys[own] ?? file?.keys[own] else {
+            return "cannot read the mon. key from \(path); write that file again with ceph-authtool"
+        }
+        keys[own] = key
+        // ceph-mon enforces the monmap's ciphers even without the feature.
+        let allowed =
+            MonFeatures.backported(to: version.numbers).contains(.cephxAES256K)
+            ? monitor.monmap.ciphers.allowed : [.aes]
+        guard !monitor.monmap.hasCiphers,
+            let (name, auth) = keys.first(where: { !allowed.contains($0.value.key.kind) })
+        else { return nil }
+        return "would reject the \(auth.key.kind) key of \(name)"
     }
 }

@@ -70,20 +70,12 @@ final class DaemonStore {
         _ configuration: DaemonConfiguration, _ files: RepairFiles, tableTime: Duration, _ log: FileLog
     ) throws -> GuardedStore {
         try files.finishReplacement()
-        var sequence: UInt64?
-        // Opening gives the better message for a store that is missing or in use.
-        if let directory = try? MonitorDirectory(path: files.directory),
-            (try? StoreHolder.find(of: directory.database)) == nil
-        {
-            if files.hasDiverged { throw divergence(files) }
-            do {
-                sequence = try StoreVerification.run(on: directory, in: files.directory, tableTime: tableTime)
-            } catch let error as StoreError where error.kind == .corruption {
-                guard let line = try StoreVerification.trimUnsyncedTail(of: directory, in: files.directory)
-                else { throw error }
-                log.note(line)
-                sequence = try StoreVerification.run(on: directory, in: files.directory, tableTime: tableTime)
-            }
+        let sequence: UInt64?
+        switch try StartSteps(configuration: configuration).verifyStore(tableTime: tableTime) {
+        case .intact(let last): sequence = last
+        case .unsyncedTail(let hole, let directory):
+            log.note(try StoreVerification.trim(at: hole, of: directory, in: files.directory))
+            sequence = try StoreVerification.run(on: directory, in: files.directory, tableTime: tableTime)
         }
         let database = try StoreTasks.open(configuration)
         try files.restoreBackendFile()
@@ -91,13 +83,6 @@ final class DaemonStore {
             SyncWitness(in: files.directory, database: database.path, sequence: $0)
         }
         return GuardedStore(database, witness: witness)
-    }
-
-    private static func divergence(_ files: RepairFiles) -> StoreError {
-        StoreError(
-            .corruption,
-            "a scrub found that it differs from the stores of a majority "
-                + "(to use it anyway, remove \(files.divergedNote.path))")
     }
 
     /// Closes the store after the monitor has stopped.
@@ -114,7 +99,7 @@ final class DaemonStore {
         if change == .partlyUnreadable, corruption == nil {
             return .partlyUnreadable(badTable ?? "it could not be read for a peer's copy")
         }
-        guard let repair else { return .corrupt((corruption ?? Self.divergence(files)).description) }
+        guard let repair else { return .corrupt((corruption ?? files.divergence).description) }
         if change == .rebuilt, corruption == nil { return .repaired(try repair.finish(for: name)) }
         repair.abandon()
         if repair.hasFoundStoreIntact { return .intact }

@@ -80,6 +80,13 @@ struct RepairFiles: Sendable {
         StoreGeneration(ofDatabase: database)?.numbers(in: divergedNote.read()).first != nil
     }
 
+    var divergence: StoreError {
+        StoreError(
+            .corruption,
+            "a scrub found that it differs from the stores of a majority (to use it anyway, remove \(divergedNote.path))"
+        )
+    }
+
     /// Records that the store has diverged. Checksums cannot show this, so a later process would not detect
     /// it again.
     func noteDivergence() throws {

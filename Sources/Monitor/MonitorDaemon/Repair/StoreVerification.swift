@@ -10,13 +10,19 @@ enum StoreVerification {
     /// Corruption in a table. Every read verifies its block, so a monitor can run until it needs that block.
     struct BadTable: Error, CustomStringConvertible { let description: String }
 
-    /// Cuts off the end of the log if a power loss has left a hole in writes that were never synced, and so never
-    /// acknowledged. The bytes are kept in the data directory.
-    /// - Returns: a line for the log; nil if nothing was changed.
-    static func trimUnsyncedTail(of directory: MonitorDirectory, in dataDirectory: String) throws -> String? {
+    /// A hole that a power loss has left in writes that were never synced, and so never acknowledged.
+    static func unsyncedTail(of directory: MonitorDirectory, in dataDirectory: String) -> LogHole? {
         guard let synced = SyncedWrites(in: dataDirectory, database: directory.database),
             let hole = try? LogHole.find(in: directory.database), synced.precede(hole)
         else { return nil }
+        return hole
+    }
+
+    /// Cuts off the log at an unsynced tail. The bytes are kept in the data directory.
+    /// - Returns: a line for the log.
+    static func trim(at hole: LogHole, of directory: MonitorDirectory, in dataDirectory: String) throws
+        -> String
+    {
         let (path, kept) = ("\(directory.database)/\(hole.name)", "\(dataDirectory)/unsynced_tail")
         try MonitorDataDirectory.write(
             FileSystem.contents(of: path, limit: .max).dropFirst(hole.intactSize), to: kept)

@@ -18,20 +18,21 @@ enum Background {
         let program = "/proc/self/exe"
         let own =
             FileSystem.resolved(program) ?? Invocation.arguments[0]
-        var child = Spawn([own] + arguments + ["-f"])
+        var child = Spawn([own, "-f"] + arguments)
         child.environment = Invocation.environment.merging([variable: "\(ends[1])"]) { $1 }
         child.redirections = [.read(0, from: "/dev/null"), .write(1, to: "/dev/null"), .close(ends[0])]
         child.startsSession = true
+        let process: Int32
         do {
             defer { close(ends[1]) }
-            _ = try child.start()
+            process = try child.start()
         } catch {
             throw UsageError(error.description)
         }
         var byte: UInt8 = 0
         // The child writes one byte once it listens. If it exits before that, it has printed the reason, and
         // the pipe closes.
-        return read(ends[0], &byte, 1) == 1 ? 0 : 1
+        return read(ends[0], &byte, 1) == 1 ? 0 : max((try? Spawn.wait(for: process)) ?? 1, 1)
     }
 
     /// Keeps the child from inheriting this process's descriptors. The caller may be waiting for end of file

@@ -10,6 +10,8 @@ struct ConfigFileSearch {
     private(set) var file = ConfigFile()
     /// The cluster name that `-c NAME.conf` implies.
     private(set) var impliedCluster: String?
+    /// Why ceph-mon, whose parser is stricter, would not get the same options from the file.
+    private(set) var obstacle: String?
 
     /// - Parameter options: expands the metavariables in the paths.
     /// - Throws: ``UsageError`` if the file is malformed, or if no file that the operator has named can be read.
@@ -27,6 +29,13 @@ struct ConfigFileSearch {
         }
         let data = try Files.contents(of: path, for: "the configuration")
         do { file = try ConfigFile(saved: data) } catch { throw UsageError("\(path): \(error)") }
+        do {
+            if try ConfigFile(bytes: data) != file {
+                obstacle = "reads \(path) differently; write its names in lower case, with plain spaces"
+            }
+        } catch {
+            obstacle = "rejects \(path); save it as plain UTF-8, with unindented headings and a final newline"
+        }
         let name = path.split(separator: "/").last ?? ""
         if commandLine.configurationFile != nil, name.hasSuffix(".conf"), name != ".conf" {
             impliedCluster = String(name.dropLast(".conf".count))

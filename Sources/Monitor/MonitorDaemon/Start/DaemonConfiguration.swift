@@ -12,6 +12,8 @@ struct DaemonConfiguration {
     var options: MonitorOptions
     /// The configuration file; empty if there is none.
     let file: ConfigFile
+    /// See ``ConfigFileSearch/obstacle``.
+    let fileObstacle: String?
     /// Warnings about the configuration, one line each.
     let warnings: [String]
     /// The Ceph programs on this host; nil if there are none.
@@ -42,7 +44,7 @@ struct DaemonConfiguration {
         var warnings = commandLine.notes
         warnings += try Self.set(commandLine.defaults, .default, in: &options)
         let search = try ConfigFileSearch(commandLine, environment: environment, options: options)
-        file = search.file
+        (file, fileObstacle) = (search.file, search.obstacle)
         warnings += options.read(file)
         if let path = environment["CEPH_KEYRING"], !path.isEmpty {
             warnings += try Self.set([("keyring", path)], .env, in: &options)

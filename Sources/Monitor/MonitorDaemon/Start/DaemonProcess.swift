@@ -31,9 +31,8 @@ final class DaemonProcess: Sendable {
         )
         crashes = CrashReports(configuration)
         if configuration.options.bool(.fatal_signal_handlers) { crashes?.watch(log: log.path) }
-        let directory = configuration.path(.chdir)
-        if !directory.isEmpty, chdir(directory.cephCString) != 0 {
-            log.note("chdir: cannot enter \(directory); keeping the current directory", level: -1)
+        if let warning = StartSteps(configuration: configuration).enterDirectory() {
+            log.note(warning, level: -1)
         }
     }
 

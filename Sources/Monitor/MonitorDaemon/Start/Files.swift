@@ -40,10 +40,14 @@ enum Files {
     /// - Parameter directory: the descriptor of the directory against which a relative path is resolved.
     static func give(_ path: String, in directory: Int32 = AT_FDCWD, to owner: FileOwner) {
         guard let file = try? OpenFile(notFollowing: path, in: directory), let status = try? file.status(),
-            status.owner.user == geteuid(), status.owner.user != owner.user,
-            status.isDirectory || (status.isRegularFile && status.linkCount == 1)
+            status.owner.user != owner.user, mayGive(status)
         else { return }
         try? file.setOwner(owner)
+    }
+
+    static func mayGive(_ status: FileStatus) -> Bool {
+        status.owner.user == geteuid()
+            && (status.isDirectory || status.isRegularFile && status.linkCount == 1)
     }
 
     /// Gives the files in a data directory and in its `store.db` to the directory's owner, because root may

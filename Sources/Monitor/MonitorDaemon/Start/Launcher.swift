@@ -5,11 +5,12 @@ import SystemSupport
 
 /// Runs the daemon from the command line to the exit code.
 public enum Launcher {
-    /// A parsed invocation, in a process that has already switched to its final user.
+    /// A parsed invocation. The process has already switched to its final user, except for `--check`.
     public struct Job: Sendable {
         let configuration: DaemonConfiguration
-        let arguments: [String]
-        let notes: [String]
+        let privileges: Privileges
+
+        var notes: [String] { privileges.note.map { [$0] } ?? [] }
     }
 
     public enum Preparation: Sendable {
@@ -40,24 +41,36 @@ public enum Launcher {
                 return .ended(0)
             default: break
             }
-            let configuration = try DaemonConfiguration(commandLine, environment: environment)
-            for warning in configuration.warnings { StandardError.write("\(warning)\n") }
-            if let text = try configuration.requestedOutput { return .ended(show(text)) }
-            if !Background.isChild, let warning = configuration.keyringWarning { Terminal.note(warning) }
-            let privileges = try Privileges(configuration)
-            if let warning = privileges.warning { StandardError.write("\(warning)\n") }
-            if case .run = commandLine.task {
-                privileges.makeRunDirectory(configuration.path(.run_dir))
-                privileges.handOver(configuration)
-            }
-            try privileges.take()
-            return .ready(
-                Job(
-                    configuration: configuration, arguments: arguments,
-                    notes: privileges.note.map { [$0] } ?? []))
+            return try prepare(DaemonConfiguration(commandLine, environment: environment), arguments)
         } catch {
             return .ended(report(error))
         }
+    }
+
+    /// As in ceph-mon, only `ceph.conf` and `--keyfile` are read with root's privileges.
+    private static func prepare(_ configuration: DaemonConfiguration, _ arguments: [String]) throws
+        -> Preparation
+    {
+        var (configuration, commandLine) = (configuration, configuration.commandLine)
+        if case .run = commandLine.task, !commandLine.isForeground, configuration.options.bool(.daemonize) {
+            return .ended(try Background.start(arguments))
+        }
+        for warning in configuration.warnings { StandardError.write("\(warning)\n") }
+        if let text = try configuration.requestedOutput { return .ended(show(text)) }
+        if let warning = configuration.keyringWarning { Terminal.note(warning) }
+        let privileges = try Privileges(configuration)
+        if let warning = privileges.warning { StandardError.write("\(warning)\n") }
+        switch commandLine.task {
+        case .check: return .ready(Job(configuration: configuration, privileges: privileges))
+        case .run:
+            privileges.makeRunDirectory(configuration.path(.run_dir))
+            privileges.handOver(configuration)
+        case .makeStore where commandLine.options.contains { $0.name == "keyfile" }:
+            try configuration.options.set("key", to: configuration.givenKey(), at: .cmdline)
+        default: break
+        }
+        try privileges.take()
+        return .ready(Job(configuration: configuration, privileges: privileges))
     }
 
     private static func show(_ text: String) -> Int32 {
@@ -87,15 +100,13 @@ public enum Launcher {
             for note in job.notes { log.note(note) }
             try StoreTasks.makeStore(configuration, log)
         case .check:
-            let check = ReplacementCheck(configuration)
+            let check = try await ReplacementCheck(configuration, job.privileges)
             Terminal.print(check.report)
             return check.hasPassed ? 0 : 1
         case .extractMonMap(let path): try StoreTasks.extractMonMap(path, configuration)
         case .injectMonMap(let path): try StoreTasks.injectMonMap(path, configuration)
         case .run:
-            guard configuration.commandLine.isForeground || !configuration.options.bool(.daemonize) else {
-                return try Background.start(job.arguments)
-            }
+
             return try await DaemonProcess(job).serve()
         case .help, .version, .generateKeyring, .showConfiguration, .showFile, .showOption: break
         }

@@ -104,7 +104,8 @@ public struct MonitorCommandLine: Sendable {
         case "-i", "id", "user": id = try value()
         case "-n", "name": id = try monitorID(try value())
         case "-c", "conf": configurationFile = try value()
-        case "cluster": cluster = try value()
+        // systemd passes an unset variable as an empty argument.
+        case "cluster": cluster = [try value()].first { !$0.isEmpty }
         case "monmap", "-M": monMap = try value()
         case "keyring", "-k": keyring = try value()
         case "osdmap": osdMap = try value()

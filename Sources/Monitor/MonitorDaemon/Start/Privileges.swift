@@ -5,9 +5,6 @@ import Monitor
 import SystemSupport
 
 /// The user and group to run as (`setuser`, `setgroup`, `setuser_match_path`).
-///
-/// They are switched before a second thread exists. The main thread exits when the others take over, and a
-/// thread that has exited keeps its old user.
 struct Privileges: Equatable {
     var user: uid_t?
     var group: gid_t?
@@ -21,14 +18,14 @@ struct Privileges: Equatable {
         let (user, group) = (configuration.path(.setuser), configuration.path(.setgroup))
         guard !user.isEmpty || !group.isEmpty else { return }
         if !user.isEmpty {
-            let account = Accounts.user(named: user)
+            let account = uid_t(user) == nil ? NameService.system.user(named: user) : nil
             guard let id = uid_t(user) ?? account?.id else {
                 throw UsageError("--setuser: there is no user '\(user)' on this host")
             }
             (self.user, self.group) = (id, account?.group)
         }
         if !group.isEmpty {
-            guard let id = gid_t(group) ?? Accounts.group(named: group) else {
+            guard let id = gid_t(group) ?? NameService.system.group(named: group) else {
                 throw UsageError("--setgroup: there is no group '\(group)' on this host")
             }
             self.group = id
@@ -101,6 +98,20 @@ struct Privileges: Equatable {
         for path in [settings.path].compactMap(\.self) + settings.cluster.paths.values {
             Files.give(path, to: owner)
         }
+    }
+
+    /// The paths that ``makeRunDirectory(_:)`` would create, and the files of the store that ``handOver(_:)`` would change.
+    func pathsToPrepare(_ configuration: DaemonConfiguration) -> Set<String> {
+        let (run, data) = (configuration.path(.run_dir), configuration.dataDirectory)
+        let created =
+            !FileSystem.exists(run)
+                && faccessat(AT_FDCWD, FileSystem.parent(of: run).cephCString, W_OK, 0) == 0
+            ? [FileSystem.absolute(run)] : []
+        guard let user, (try? FileStatus(of: data))?.owner.user == user else { return Set(created) }
+        let files = [data, "\(data)/store.db"].flatMap { directory in
+            ((try? FileSystem.names(in: directory)) ?? []).map { "\(directory)/\($0)" }
+        }
+        return Set(created + files.filter { (try? FileStatus(notFollowing: $0)).map(Files.mayGive) == true })
     }
 
     private func failure(_ what: String) -> UsageError {

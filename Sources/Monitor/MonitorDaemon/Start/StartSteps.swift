@@ -1,0 +1,124 @@
+import CephEncoding
+import CephTypes
+import DatabaseReader
+import Glibc
+import Messenger
+import Monitor
+import MonitorStore
+import NIOCore
+import SystemPackage
+import SystemSupport
+import WebPort
+
+/// The steps at which a start can fail. None writes a file, so `--check` runs them too.
+struct StartSteps {
+    /// The state of a store that its engine may open.
+    enum Condition {
+        /// With the last sequence number, unless only the engine can read the store.
+        case intact(sequence: UInt64?)
+        /// The log must first be cut off at a write that was never acknowledged.
+        case unsyncedTail(LogHole, MonitorDirectory)
+    }
+
+    let configuration: DaemonConfiguration
+
+    /// Applies `chdir`, on which all relative paths depend.
+    /// - Returns: a warning if that fails.
+    func enterDirectory() -> String? {
+        let directory = configuration.path(.chdir)
+        guard !directory.isEmpty, chdir(directory.cephCString) != 0 else { return nil }
+        return "chdir: cannot enter \(directory); keeping the current directory"
+    }
+
+    func requireOptions() throws {
+        try StoreTasks.requireConsentToSync(configuration)
+        if (try? MonitorDirectory(path: configuration.dataDirectory))?.engine == .rocksdb {
+            try StoreOptions(configuration.options).rocksdb.validate()
+        }
+    }
+
+    /// - Parameter prepared: the paths that a start would create for this user, or give to it, before it drops its privileges.
+    func requireFiles(except prepared: Set<String> = []) throws {
+        try StoreTasks.requireFreeSpace(configuration)
+        let database = "\(configuration.dataDirectory)/store.db"
+        var needs = [database, "\(database)/LOCK"].map { ($0, W_OK) }
+        needs += ((try? FileSystem.names(in: database)) ?? []).filter {
+            !$0.hasPrefix("LOG") && $0 != "lost+found"
+        }.map { ("\(database)/\($0)", R_OK) }
+        for (path, mode) in needs
+        where !prepared.contains(path) && faccessat(AT_FDCWD, path.cephCString, mode, 0) != 0
+            && errno != ENOENT
+        {
+            let code = Errno.last
+            throw UsageError("cannot \(mode == R_OK ? "read" : "write to") \(path): \(Files.reason(code))")
+        }
+        let pidFile = configuration.path(.pid_file)
+        let target = FileSystem.exists(pidFile) ? pidFile : FileSystem.parent(of: pidFile)
+        guard !FileSystem.isDirectory(pidFile) else {
+            throw UsageError("cannot write \(pidFile): \(Errno.isDirectory)")
+        }
+        guard !pidFile.isEmpty, !prepared.contains(FileSystem.absolute(target)),
+            faccessat(AT_FDCWD, target.cephCString, W_OK, 0) != 0
+        else {
+            return
+        }
+        let code = Errno.last
+        throw UsageError("cannot write \(pidFile): \(Files.reason(code))")
+    }
+
+    /// - Throws: the errors of ``StoreVerification/run(on:in:tableTime:)``.
+    func verifyStore(tableTime: Duration) throws -> Condition {
+        let files = RepairFiles(directory: configuration.dataDirectory)
+        // Opening gives the better message for a missing store. The log of a running monitor may end within a write.
+        guard let directory = try? MonitorDirectory(path: files.directory),
+            (try? StoreHolder.find(of: directory.database)) == nil
+        else { return .intact(sequence: nil) }
+        if files.hasDiverged { throw files.divergence }
+        do {
+            return .intact(
+                sequence: try StoreVerification.run(on: directory, in: files.directory, tableTime: tableTime))
+        } catch let error as StoreError where error.kind == .corruption {
+            guard let hole = StoreVerification.unsyncedTail(of: directory, in: files.directory) else {
+                throw error
+            }
+            return .unsyncedTail(hole, directory)
+        }
+    }
+
+    /// Gives a loaded monitor its addresses and its CRUSH location.
+    func locate(_ monitor: Monitor) throws -> OwnAddresses {
+        let own = try OwnAddresses(configuration, assigningTo: monitor)
+        try monitor.requestCrushLocation(configuration.commandLine.crushLocation)
+        return own
+    }
+
+    /// - Throws: ``UsageError`` if an address is not available.
+    func bind(_ messenger: Messenger, to addresses: OwnAddresses) async throws {
+        do {
+            try await messenger.bind(addresses.bound, announcing: addresses.announced)
+        } catch let error as IOError {
+            throw UsageError(
+                "cannot listen at \(addresses.bound): \(MonitorDaemon.reason(error))\(MonitorDaemon.advice(error.errnoCode))"
+            )
+        }
+    }
+
+    /// Listens at `--metrics-addr`, if that is given.
+    func openMetrics(on loop: any EventLoop, anyPort: Bool = false, respond: @escaping WebServer.Responder)
+        async throws -> WebServer?
+    {
+        guard let address = configuration.commandLine.metricsAddress else { return nil }
+        guard var endpoint = WebAddress(address) else {
+            throw UsageError("--metrics-addr takes HOST:PORT, such as 127.0.0.1:9293, not \(address)")
+        }
+        if anyPort { endpoint.port = 0 }
+        do {
+            return try await WebServer.open(endpoint, on: loop, respond: respond).get()
+        } catch let error as IOError {
+            let advice =
+                Errno(rawValue: error.errnoCode) == .addressInUse
+                ? "; 'ss -ltnp' shows the process that uses it" : ""
+            throw UsageError("--metrics-addr \(address): \(MonitorDaemon.reason(error))\(advice)")
+        }
+    }
+}
