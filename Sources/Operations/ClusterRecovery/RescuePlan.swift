@@ -21,7 +21,10 @@ package struct RescuePlan {
             members.isEmpty ? [(Deployment.member(ofDirectory: dataDirectory), nil)] : Self.parse(members)
         var rescue = try Rescue(inputs)
         hasNewAdminKey = rescue.ensureAdministrator(Self.newKey(rescue.kindOfNewKeys))
-        monitorKey = sources.monitorKey ?? Self.newKey(rescue.kindOfNewKeys)
+        // A monitor prefers the key in its store, which a rotation has made newer than some keyrings.
+        monitorKey =
+            rescue.authKeys.state.keys.secrets[AuthEntityName(.mon)]?.key ?? sources.monitorKey
+            ?? Self.newKey(rescue.kindOfNewKeys)
         (self.sources, self.rescue) = (sources, rescue)
     }
 

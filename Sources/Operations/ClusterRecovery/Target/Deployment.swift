@@ -61,12 +61,12 @@ package enum Deployment: String, CaseIterable, Sendable {
     /// The command that stops all OSDs on a host.
     var stopOSDsCommand: String {
         switch self {
-        case .systemd, .proxmox: "systemctl stop ceph-osd.target"
+        case .systemd, .proxmox: "systemctl stop ceph-osd.target 'ceph-osd@*'"
         case .cephadm: "systemctl stop 'ceph-*@osd.*'"
         case .microceph: "snap stop microceph.osd"
         case .rook:
             "kubectl -n rook-ceph scale deployment rook-ceph-operator --replicas=0; "
-                + "kubectl -n rook-ceph scale deployment -l app=rook-ceph-osd --replicas=0"
+                + "kubectl rook-ceph maintenance start rook-ceph-osd-ID"
         }
     }
 
@@ -86,7 +86,9 @@ package enum Deployment: String, CaseIterable, Sendable {
         return switch self {
         case .systemd, .proxmox: "systemctl disable --now \(all("ceph-mon@"))"
         case .cephadm: "systemctl disable --now \(all("ceph-\(map.fsid)@mon."))"
-        case .microceph: "snap stop --disable microceph.mon"
+        // MicroCeph enables the service again whenever its own daemon starts.
+        case .microceph:
+            "snap stop --disable microceph.mon; mv /var/snap/microceph/common/data/mon /var/snap/microceph/common/data/mon.old"
         case .rook: "kubectl -n rook-ceph delete deployment \(all("rook-ceph-mon-"))"
         }
     }
@@ -111,6 +113,10 @@ package enum Deployment: String, CaseIterable, Sendable {
             let setup = rescue.hasConfiguration ? [] : Self.cephadmSetupSteps(name, rescue.monMap)
             steps.insert(contentsOf: [start] + setup, at: steps.count - 1)
         } else {
+            if self == .rook {
+                steps.append(
+                    "for each OSD in maintenance: kubectl rook-ceph maintenance stop rook-ceph-osd-ID")
+            }
             steps.append(
                 "\(self == .rook ? "" : "on every host with OSDs: ")\(startOSDsCommand(in: rescue.monMap))")
         }
@@ -172,10 +178,18 @@ package enum Deployment: String, CaseIterable, Sendable {
                     + "ceph orch daemon rm mon.NAME --force; to add monitors: ceph orch apply mon HOST,HOST,HOST",
             ].compactMap { $0 }
         case .microceph:
-            return [
-                "set in /var/snap/microceph/current/conf/ceph.conf on every host: \(monHost)",
-                "snap start microceph.mon", "microceph.ceph -s", clients,
-            ].compactMap { $0 }
+            // MicroCeph writes ceph.conf from its database.
+            let updates = map.monitors.map { name, info in
+                let host = "\(info.publicAddresses.front.socket)".split(
+                    separator: ":", omittingEmptySubsequences: false
+                ).dropLast().joined(separator: ":")
+                return
+                    #"microceph cluster sql "update config set value = '\#(host.filter { !"[]".contains($0) })' where key = 'mon.host.\#(name)'""#
+            }
+            return
+                (isMoved
+                ? updates + ["on every host, to write ceph.conf again: snap restart microceph.daemon"] : [])
+                + ["snap start microceph.mon", "microceph.ceph -s", clients].compactMap { $0 }
         case .rook:
             return rookSteps(name, map)
         }
