@@ -41,7 +41,7 @@ def wait_for(what: str, condition: Callable[[], object], seconds: int = 600) -> 
         except Failure as failure:
             cause = f": {failure}"
         require(time.monotonic() < deadline, f"timeout after {seconds} s waiting for {what}{cause}")
-        time.sleep(5)
+        time.sleep(2)
 
 
 class Cluster:
@@ -59,7 +59,7 @@ class Cluster:
         output, errors = result.stdout.decode(errors="replace"), result.stderr.decode(errors="replace")
         with (self._directory / "commands.log").open("a") as log:
             log.write(f"{time.strftime('%T')} {description}: {result.returncode}\n{output[:20000]}{errors}\n")
-        require(result.returncode == 0, f"`{description}` failed with status {result.returncode}: {errors[-2000:]}")
+        require(result.returncode == 0, f"`{description}` failed with status {result.returncode}: {(errors or output)[-2000:]}")
         return output
 
     def shell(self, host: str, script: str, stdin: bytes = b"", seconds: int = 900) -> str:

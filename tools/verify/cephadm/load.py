@@ -7,13 +7,13 @@ from cluster import HERE, HOSTS, SPARE_HOST, Cluster, address, progress, wait_fo
 
 
 class Load:
-    def __init__(self, cluster: Cluster) -> None:
+    def __init__(self, cluster: Cluster, monitors: str | None = None) -> None:
         self._cluster = cluster
+        self._monitors = monitors or ",".join(address(host) for host in HOSTS)
 
     def start(self) -> None:
         key = self._cluster.ceph("auth get-key client.admin").strip()
-        monitors = ",".join(address(host) for host in HOSTS)
-        self._cluster.put(SPARE_HOST, "/root/client.conf", f"[global]\nmon_host = {monitors}\nkey = {key}\n".encode())
+        self._cluster.put(SPARE_HOST, "/root/client.conf", f"[global]\nmon_host = {self._monitors}\nkey = {key}\n".encode())
         self._cluster.put(SPARE_HOST, "/root/client.py", (HERE / "client.py").read_bytes())
         self._cluster.shell(SPARE_HOST, "systemd-run --unit client python3 /root/client.py write")
 
