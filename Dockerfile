@@ -34,6 +34,6 @@ COPY deploy/container/entrypoint deploy/container/healthcheck /usr/bin/
 ENV CEPH_CONF=/etc/ceph/ceph.conf,/var/lib/ceph/ceph.conf
 USER ceph
 VOLUME /var/lib/ceph
-EXPOSE 3300 6789 9283
+EXPOSE 3300 6789 9293
 HEALTHCHECK CMD ["healthcheck"]
 ENTRYPOINT ["entrypoint"]

@@ -40,7 +40,7 @@ metadata: {name: mon}
 spec:
   clusterIP: None
   selector: {app: mon}
-  ports: [{name: metrics, port: 9283}]
+  ports: [{name: metrics, port: 9293}]
 ---
 apiVersion: apps/v1
 kind: StatefulSet
@@ -71,10 +71,11 @@ spec:
           env:
             - {name: MON_ID, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: BIND_ADDR, valueFrom: {fieldRef: {fieldPath: status.podIP}}}
+            - {name: METRICS, value: "0.0.0.0:9293"}
             - {name: KEYRING, value: /etc/ceph-keyring/keyring}
-          ports: [{containerPort: 3300}, {containerPort: 6789}, {containerPort: 9283}]
-          livenessProbe: {httpGet: {path: /healthz, port: 9283}, initialDelaySeconds: 30}
-          readinessProbe: {httpGet: {path: /readyz, port: 9283}}
+          ports: [{containerPort: 3300}, {containerPort: 6789}, {containerPort: 9293}]
+          livenessProbe: {httpGet: {path: /healthz, port: 9293}, initialDelaySeconds: 30}
+          readinessProbe: {httpGet: {path: /readyz, port: 9293}}
           volumeMounts:
             - {name: data, mountPath: /var/lib/ceph}
             - {name: keyring, mountPath: /etc/ceph-keyring, readOnly: true}

@@ -6,7 +6,7 @@
 #       static_configs: [{targets: ['10.0.0.1:9293', '10.0.0.2:9293', '10.0.0.3:9293']}]
 #   rule_files: [/etc/prometheus/swift-ceph-mon.yaml]
 #
-# Use the port that you gave to --metrics-addr. The container image defaults to 9283.
+# Use the port that you gave to --metrics-addr. The container image defaults to 9293.
 groups:
   - name: ceph-mon
     rules:

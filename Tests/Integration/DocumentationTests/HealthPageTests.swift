@@ -46,13 +46,13 @@ import Testing
     private let root = Repository.root
 
     private func page() throws -> String {
-        try String(contentsOf: root.appendingPathComponent("docs/health.md"), encoding: .utf8)
+        try String(contentsOf: root.appendingPathComponent("docs/operating/health.md"), encoding: .utf8)
     }
 
     @Test func `the warnings of all of Ceph's daemons are explained`() throws {
         let page = try page()
         for code in Self.ofCeph.split(whereSeparator: \.isWhitespace) {
-            #expect(page.contains("`\(code)`"), "docs/health.md does not explain \(code)")
+            #expect(page.contains("`\(code)`"), "docs/operating/health.md does not explain \(code)")
         }
     }
 
@@ -73,7 +73,7 @@ import Testing
         }
         #expect(codes.count > 60)
         for code in codes.subtracting(Self.excepted).sorted() {
-            #expect(page.contains("`\(code)`"), "docs/health.md does not explain \(code)")
+            #expect(page.contains("`\(code)`"), "docs/operating/health.md does not explain \(code)")
         }
     }
 }

@@ -6,7 +6,7 @@ import Testing
 /// The commands in the code blocks of all pages. `ArchivePagesTests` runs those of the archive and recovery pages with a cluster.
 @Suite struct PageCommandsTests {
     private static func commands() throws -> [ManualPage.Command] {
-        let docs = try FileManager.default.contentsOfDirectory(atPath: "\(Repository.root.path)/docs")
+        let docs = try FileManager.default.subpathsOfDirectory(atPath: "\(Repository.root.path)/docs")
         let pages =
             ["README.md", "CONTRIBUTING.md", "SECURITY.md"]
             + docs.filter { $0.hasSuffix(".md") }.sorted().map { "docs/\($0)" }

@@ -25,7 +25,8 @@ struct ArchivePagesTests {
 
     init() throws {
         host = try ManualHost(pages: [
-            "docs/archive.md", "docs/archive-watch.md", "docs/monitors-are-dead.md",
+            "docs/operating/archive.md", "docs/operating/archive-watch.md",
+            "docs/operating/monitors-are-dead.md",
         ])
         host.substitutions = [
             "/root/passphrase": "passphrase", "/tmp/maps": "/run/maps", "--at 2h": "--at 1s",
@@ -45,6 +46,7 @@ struct ArchivePagesTests {
         try queryArchive()
         try stopCluster()
         try recoverManually()
+        try continueWithSurvivor()
         try recoverFromOtherHosts()
         try recoverFromArchive()
         try finishRecovery()
@@ -160,15 +162,12 @@ struct ArchivePagesTests {
     }
 
     private func recoverManually() throws {
-        try host.runStandIn("debug start")
+        try host.runStandIn("maintenance start")
         try host.run("--op update-mon-db")
         try host.shell("cp -a /var/lib/ceph/mon/ceph-a /run/hosts/*/ceph/mon/ceph-? .")
         try host.run("compare", prints: "ceph-a", "ceph-b", "ceph-c")
         try host.run("ceph-b check", prints: "clean")
         try host.run("ceph-b repair")
-        try host.run("monmap --only b")
-        let members = try host.shell("monstore-tool ceph-b ask mon dump")
-        #expect(members.contains("mon.b") && !members.contains("mon.a"))
         try host.shell("rm -r ceph-a")
         try host.run("rescue --osd-maps")
         #expect(try host.shell("monstore-tool ceph-a ask osd pool ls").contains("newest"))
@@ -176,6 +175,21 @@ struct ArchivePagesTests {
         try host.shell("rm -r /var/lib/ceph/mon/ceph-a/*")
         try host.run("rescue --old")
         #expect(try host.shell("monstore-tool /var/lib/ceph/mon/ceph-a ask osd pool ls").contains("newest"))
+        try resetHost()
+    }
+
+    private func continueWithSurvivor() throws {
+        try host.run("monmap --only a")
+        try expectRecoveredCluster()
+        try host.shell(
+            "mkdir /run/backup; monctl --keyring /var/lib/ceph/mon/ceph-a/keyring backup --to /run/backup/monitors.backup"
+        )
+        host.substitutions["/backup/"] = "/run/backup/"
+        for command in ["monitors.backup --into", "--members a="] {
+            try resetHost()
+            try host.shell("rm -r /var/lib/ceph/mon/ceph-a")
+            try host.run(command, typing: "y", prints: "quorum a")
+        }
         try resetHost()
     }
 

@@ -34,7 +34,7 @@ import Testing
     func `The manual's commands and configuration start a test monitor`() throws {
         let directory = try TemporaryDirectory()
         defer { Self.killMonitor(in: directory) }
-        let blocks = try Self.text(of: "docs/operating.md").components(separatedBy: "```")
+        let blocks = try Self.text(of: "docs/operating/test-monitor.md").components(separatedBy: "```")
         try #require(blocks.first { $0.contains("run_dir = /tmp/d") }).replacing(
             "/tmp/d", with: directory.path
         )
@@ -42,7 +42,7 @@ import Testing
             ":17701]", with: ":\(CephMonitor.freePort())]"
         )
         .write(toFile: "\(directory.path)/ceph.conf", atomically: true, encoding: .utf8)
-        let commands = try ManualPage("docs/operating.md").commands
+        let commands = try ManualPage("docs/operating/test-monitor.md").commands
         let script = try #require(commands.first { $0.text.contains("-c ceph.conf -i a --mkfs") }).text
         let result = try Program.run(
             "bash", ["-ec", "cd \"$0\"; PATH=$1:$PATH\n\(script)", directory.path, programs])

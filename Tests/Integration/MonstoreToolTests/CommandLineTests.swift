@@ -16,7 +16,7 @@ import Testing
         let (common, all) = (commands(in: help), commands(in: try Tool.run("help", "--all").text))
         #expect(common.count == 12 && all.count > 40 && Set(common).isSubset(of: all))
         let manual = try String(
-            contentsOf: Repository.root.appending(path: "docs/monstore-tool.md"), encoding: .utf8)
+            contentsOf: Repository.root.appending(path: "docs/operating/monstore-tool.md"), encoding: .utf8)
         #expect(all.filter { !manual.contains("`\($0)`") } == [])
     }
 

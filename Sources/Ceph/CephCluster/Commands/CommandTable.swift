@@ -17,7 +17,7 @@ import CephEncoding
 /// `pg_num:Int?,range=0`.
 ///
 /// A command that writes also names the checks by which `plan` assesses it, or `harmless`, or `none` if its effects are not
-/// judged (docs/plan.md).
+/// judged (docs/operating/plan.md).
 ///
 /// Everything but that line and the help must equal Ceph's. The help is written for this project and must not be empty,
 /// because `ceph -h` omits commands without help.

@@ -24,7 +24,7 @@ enum Severity: Comparable, CaseIterable, Sendable {
 /// A harmful consequence of a plan.
 struct PlanRisk: Sendable {
     let severity: Severity
-    /// A name for scripts to match: one of `docs/plan.md`, or the code of a health check.
+    /// A name for scripts to match: one of `docs/operating/plan.md`, or the code of a health check.
     let code: String
     let message: String
     /// The affected PGs, OSDs, pools or keys.

@@ -18,7 +18,7 @@ package struct SuspendedStretchMode {
                 "they serve the OSDs of both sites, but do not fail over until stretch mode is enabled again"
                 + (osdMap.degradedStretchMode != 0
                     ? ""
-                    : ". PGs need OSDs of both sites; if a site is lost, see 'Stretch clusters' in docs/monitors-are-dead.md")
+                    : ". PGs need OSDs of both sites; if a site is lost, see 'Stretch clusters' in docs/operating/monitors-are-dead.md")
         )
     }
 
