@@ -162,7 +162,7 @@ public final class MonitorDaemon: @unchecked Sendable {
         let monitor = Monitor(
             name: configuration.id, monmap: monmap, environment: environment,
             options: configuration.options)
-        monitor.installedVersion = configuration.installed?.version
+        monitor.installedVersion = DeclinedRelease(configuration: configuration).versionToFollow(from: monmap)
         environment.transactionDump = openTransactionDump()
         let auth = monitor.service(AuthService.self)
         auth.keyring = configuration.monitorKeyring

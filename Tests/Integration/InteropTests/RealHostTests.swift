@@ -62,6 +62,7 @@ struct RealHostTests {
             """
             install_ceph 20.2.4; mon --mkfs --release reef; mon
             monctl osd dump | grep 'require_osd_release reef'
+            restart; monctl osd set noout; monctl mon dump | grep '(reef)'
             """)
     }
 

@@ -37,6 +37,7 @@ enum StoreTasks {
         }
         try MonitorDataDirectory.mkfs(
             MonitorMkfs(monmap: map, keyring: keyring, osdmap: osdmap), in: directory, engine: engine)
+        try DeclinedRelease(configuration: configuration).record()
         if map.level >= .reef {
             let isInstalled = configuration.version.release == map.level
             try writeOrigin(isInstalled ? configuration.version : .typical(of: map.level), to: directory)

@@ -1,0 +1,27 @@
+import CephEncoding
+import CephTypes
+import Monitor
+import SystemSupport
+
+/// The release that was installed when `--mkfs --release` chose an older one. The cluster does not rise to it by itself.
+struct DeclinedRelease {
+    let configuration: DaemonConfiguration
+
+    private var path: String { "\(configuration.dataDirectory)/declined_release" }
+
+    func record() throws {
+        guard let chosen = configuration.commandLine.release,
+            let installed = configuration.installed?.release, chosen < installed
+        else { return }
+        try MonitorDataDirectory.write("\(installed)\n", to: path)
+    }
+
+    /// The installed version, unless the operator has declined its release.
+    func versionToFollow(from monmap: MonMap) -> ProgramVersion? {
+        guard let installed = configuration.installed else { return nil }
+        let isDeclined =
+            monmap.level < installed.release
+            && FileSystem.contents(ofRegularFile: path) == Array("\(installed.release)\n".utf8)
+        return isDeclined ? nil : installed.version
+    }
+}
