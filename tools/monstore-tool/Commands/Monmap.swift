@@ -181,7 +181,8 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
                 + "\(old.count))")
         if old.stretchModeEnabled, !new.stretchModeEnabled {
             try output.line(
-                "the monitors leave stretch mode; see 'Stretch clusters' in docs/operating/monitors-are-dead.md")
+                "the monitors leave stretch mode; see 'Stretch clusters' in docs/operating/monitors-are-dead.md"
+            )
         }
         try output.finish()
     }
