@@ -51,7 +51,11 @@ public final class MonitorDaemon: @unchecked Sendable {
         descriptors = .raise()
         let steps = StartSteps(configuration: configuration)
         try steps.requireOptions()
-        try steps.requireFiles()
+        if case .none = handover {
+            try steps.requireFiles()
+        } else {
+            try StoreTasks.requireFreeSpace(configuration)
+        }
         // An operator who starts the monitor on an almost full disk needs the reserve to delete data.
         DiskReserve(directory: configuration.dataDirectory).release(ifLeft: 128 << 20)
         daemonStore = try DaemonStore(configuration, after: handover, log: log)

@@ -42,14 +42,17 @@ struct StartSteps {
         try StoreTasks.requireFreeSpace(configuration)
         let database = "\(configuration.dataDirectory)/store.db"
         var needs = [database, "\(database)/LOCK"].map { ($0, W_OK) }
-        needs += ((try? FileSystem.names(in: database)) ?? []).filter {
-            !$0.hasPrefix("LOG") && $0 != "lost+found"
-        }.map { ("\(database)/\($0)", R_OK) }
-        for (path, mode) in needs
-        where !prepared.contains(path) && faccessat(AT_FDCWD, path.cephCString, mode, 0) != 0
-            && errno != ENOENT
+        for name in (try? FileSystem.names(in: database)) ?? []
+        where name.hasPrefix("MANIFEST-")
+            || ["CURRENT", ".log", ".sst", ".ldb"].contains(where: name.hasSuffix)
         {
+            needs.append(("\(database)/\(name)", R_OK))
+        }
+        for (path, mode) in needs
+        where !prepared.contains(path) && faccessat(AT_FDCWD, path.cephCString, mode, 0) != 0 {
             let code = Errno.last
+            // A lost or unreadable file is a matter for self-repair.
+            guard [.permissionDenied, .notPermitted, .readOnlyFileSystem].contains(code) else { continue }
             throw UsageError("cannot \(mode == R_OK ? "read" : "write to") \(path): \(Files.reason(code))")
         }
         let pidFile = configuration.path(.pid_file)
