@@ -46,6 +46,12 @@ import Testing
         #expect(try Simulation(plan).runPlan() == nil)
     }
 
+    @Test func `an election that undoes the removal of a dead manager does not restart its grace`() throws {
+        #expect(
+            try Simulation(SimulationPlan(correlatedSeed: 3_103_165, monitors: 3, clients: 1)).runPlan()
+                == nil)
+    }
+
     @Test func `a monitor that is older than a new cluster's first quorum stays out`() throws {
         var plan = SimulationPlan(
             seed: 1_700_078_055, monitors: 3, seconds: 20, clients: 2, kinds: Set(PlannedFault.Kind.allCases))

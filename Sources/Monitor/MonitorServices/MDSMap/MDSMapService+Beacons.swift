@@ -178,7 +178,6 @@ extension MDSMapService {
         if let follower = map.standbyReplay(ofRank: info.rank) { failDaemon(follower.globalID) }
         osdMaps.proposeNow()
         pending.markDamaged(holder.globalID, blocklistEpoch: epoch)
-        lastBeacons.removeValue(forKey: holder.globalID)
     }
 
     private func record(_ beacon: MMDSBeacon, _ info: MDSInfo) {

@@ -27,7 +27,6 @@ extension MDSMapService {
 
     /// Forgets the leader's data about an MDS.
     func forget(_ gid: UInt64) {
-        lastBeacons.removeValue(forKey: gid)
         pendingHealth.removeValue(forKey: gid)
     }
 

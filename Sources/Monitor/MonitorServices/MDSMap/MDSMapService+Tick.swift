@@ -37,7 +37,8 @@ extension MDSMapService {
         for gid in pending.roles.keys where !lastBeacons.contains(gid) {
             lastBeacons[gid] = Beacon(time: now, sequence: 0)
         }
-        lastBeacons.removeAll { pending.roles[$0.key] == nil }
+        // An election can undo a pending removal, and the grace must not start again then.
+        lastBeacons.removeAll { pending.roles[$0.key] == nil && map.roles[$0.key] == nil }
         let silent = silentDaemons(at: now)
         for info in silent where !info.isLaggy {
             environment.log(1, .mon, "marking mds gid \(info.globalID) laggy")

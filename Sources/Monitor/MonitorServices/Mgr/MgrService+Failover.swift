@@ -19,6 +19,10 @@ extension MgrService {
         // A manager that has not sent a beacon to this leader gets its grace from now on.
         let managers = pending.standbys.keys + (pending.activeGID == 0 ? [] : [pending.activeGID])
         for gid in managers where lastBeacons[gid] == nil { lastBeacons[gid] = now }
+        // An election can undo a pending removal, and the grace must not start again then.
+        lastBeacons = lastBeacons.filter {
+            managers.contains($0.key) || map.activeGID == $0.key || map.standbys.contains($0.key)
+        }
         let silent = managers.filter { context.isOverdue(since: lastBeacons[$0] ?? now, grace: grace) }
 
         let before = pending
@@ -64,13 +68,13 @@ extension MgrService {
         pending.activeChange = environment.now
         context.clusterLog(.info, "Activating manager daemon \(standby.name)")
         dropStandby(gid, withMetadata: false)
+        lastBeacons[gid] = nil
         return true
     }
 
     /// Removes the active manager from the map, and blocklists it and the clients of its modules. The OSD map
     /// must be writeable.
     func dropActive() {
-        lastBeacons[pending.activeGID] = nil
         let interval = context.options.float(.mon_mgr_blocklist_interval)
         let until = context.latestNow.advanced(by: Duration(seconds: interval))
         let epoch = osdMapService.blocklist(pending.activeAddresses, until: until)
@@ -98,6 +102,5 @@ extension MgrService {
             pendingMetadata.removeValue(forKey: name)
         }
         pending.standbys.removeValue(forKey: gid)
-        lastBeacons[gid] = nil
     }
 }
