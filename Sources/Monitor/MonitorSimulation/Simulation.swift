@@ -153,6 +153,12 @@ public final class Simulation {
         for client in clients { client.stop() }
         sites?.stop()
         run(seconds: 25)
+        // A tick may have begun a commit just now.
+        if Set(hosts.filter { !$0.isRetired }.map { $0.disk.number("paxos", "last_committed") }).count > 1
+            || hosts.contains(where: { $0.process?.monitor.paxos.isActive == false })
+        {
+            run(seconds: 2)
+        }
         if violation == nil { checker.checkFinalRelease() }
         if violation == nil { checker.compareStores() }
         return violation
