@@ -92,6 +92,11 @@ import Testing
             let reading = try Tool.run([target, "list-crc"])
             #expect(reading.status == 66 && reading.errorText.contains("no"), "\(reading.errorText)")
             let again = try Tool.run([original, "store-copy", target])
+            // A very early kill leaves nothing that is in the way.
+            guard again.status != 0 else {
+                #expect(try Tool.checksums(target) == expected)
+                continue
+            }
             #expect(again.status == 74)
             #expect(again.errorText.contains("give a path that does not exist yet"), "\(again.errorText)")
         }
