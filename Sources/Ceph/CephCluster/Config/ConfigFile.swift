@@ -197,7 +197,8 @@ private struct ConfigFileReader {
                 $0 == UInt8(ascii: "=") || $0 == UInt8(ascii: "[") || Self.isBlank($0)
             }
             if word.isEmpty { break }
-            key = key.isEmpty ? word : key + [0x5f] + word
+            if !key.isEmpty { key.append(UInt8(ascii: "_")) }
+            key += word
             skipBlanks()
         }
         guard !key.isEmpty, next == UInt8(ascii: "=") else {
