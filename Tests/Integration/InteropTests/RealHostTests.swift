@@ -63,6 +63,8 @@ struct RealHostTests {
             install_ceph 20.2.4; mon --mkfs --release reef; mon
             monctl osd dump | grep 'require_osd_release reef'
             restart; monctl osd set noout; monctl mon dump | grep '(reef)'
+            echo tentacld > ceph-a/declined_release
+            restart; monctl osd unset noout; monctl mon dump | grep '(reef)'
             """)
     }
 

@@ -19,9 +19,11 @@ struct DeclinedRelease {
     /// The installed version, unless the operator has declined its release.
     func versionToFollow(from monmap: MonMap) -> ProgramVersion? {
         guard let installed = configuration.installed else { return nil }
-        let isDeclined =
-            monmap.level < installed.release
-            && FileSystem.contents(ofRegularFile: path) == Array("\(installed.release)\n".utf8)
-        return isDeclined ? nil : installed.version
+        guard monmap.level < installed.release, FileSystem.exists(path) else { return installed.version }
+        // An upgrade cannot be undone, so a corrupt file still declines it.
+        let name = String(cephBytes: FileSystem.contents(ofRegularFile: path) ?? []).filter {
+            !$0.isWhitespace
+        }
+        return CephRelease(name: name) ?? installed.release == installed.release ? nil : installed.version
     }
 }
