@@ -207,6 +207,11 @@ final class InvariantChecker {
 
     var electionCount: Int { leaders.count }
 
+    /// The last epoch that a different process has led.
+    func lastEpoch(notLedBy process: SimulatedProcess) -> UInt32 {
+        leaders.filter { $0.value != process.serial }.keys.max() ?? 0
+    }
+
     func checkState(at process: SimulatedProcess) {
         let monitor: Monitor = process.monitor
         guard monitor.state == .leader else { return }

@@ -14,8 +14,8 @@ final class SimulatedDaemons {
     private unowned let simulation: Simulation
     private var connections: [EntityName: ConnectionID] = [:]
     private var seconds: UInt64 = 0
-    /// The leader's process, and the seconds since the deaths in which it has committed something.
-    private var term: (process: Int, version: UInt64, seconds: Int)?
+    /// The epoch before the leader's term, and the seconds since the deaths in which the leader has committed something.
+    private var term: (start: UInt32, version: UInt64, seconds: Int)?
 
     init(_ simulation: Simulation) { self.simulation = simulation }
 
@@ -36,9 +36,10 @@ final class SimulatedDaemons {
         let monitor: Monitor = leader.monitor
         let version = monitor.paxos.lastCommitted
         // Another leader has not seen the last beacons, and starts the grace again.
+        let start = simulation.checker.lastEpoch(notLedBy: leader)
         let waited =
-            term.map { $0.process == leader.serial ? $0.seconds + (version > $0.version ? 1 : 0) : 0 } ?? 0
-        term = (leader.serial, version, waited)
+            term.map { $0.start == start ? $0.seconds + (version > $0.version ? 1 : 0) : 0 } ?? 0
+        term = (start, version, waited)
         guard waited > Self.limit else { return }
         let hasManager =
             monitor.mgrMap.activeGID == Self.dying || monitor.mgrMap.standbys.contains(Self.dying)

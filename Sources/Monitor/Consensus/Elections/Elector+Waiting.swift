@@ -19,11 +19,12 @@ extension Elector {
         } else if let favorite, votedFor != favorite {
             let rivals = awaited(ranks.filter { $0 != rank && isBetter($0, than: favorite) })
             let backoff = rivals.map(member.peers.expect).max() ?? now
-            // The vote must still reach its candidate in time.
+            // The vote must still reach its candidate, whose timeout began before this monitor's sync.
             wait(
                 for: rivals,
                 until: min(
-                    max(backoff, now + tunables.voteDelay), proposed + tunables.electionTimeout * 3 / 4),
+                    max(backoff, now + tunables.voteDelay),
+                    proposed - environment.diskActivity.latestSync + tunables.electionTimeout * 3 / 4),
                 then: vote)
         }
     }

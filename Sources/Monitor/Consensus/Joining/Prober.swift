@@ -244,7 +244,7 @@ package final class Prober: MemberComponent {
             }
         }
         if !message.quorum.isEmpty {
-            joinQuorum(message)
+            joinQuorum(message, session)
         } else if let peer = member.ownEntry.memberName(of: message.name, at: session.addresses) {
             outsideQuorum.insert(peer)
             if outsideQuorum.count >= monmap.majority, member.ownEntry.memberName != nil {
@@ -253,8 +253,12 @@ package final class Prober: MemberComponent {
         }
     }
 
-    private func joinQuorum(_ message: MMonProbe) {
+    private func joinQuorum(_ message: MMonProbe, _ sender: MonitorPeer) {
         if let info = monmap.monitors[member.name], !info.publicAddresses.front.socket.isBlank {
+            // A monitor that cannot reach the leader would end the quorum again and again without joining it. Only the
+            // `connectivity` strategy can find a leader that reaches both.
+            guard message.leader == sender.number || message.leader < 0 || monmap.strategy == .connectivity
+            else { return }
             return member.startElection()
         }
         environment.log(0, .mon, "this monitor is not in the monmap; asking the leader to add it")

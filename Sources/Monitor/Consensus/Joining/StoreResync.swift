@@ -30,6 +30,9 @@ final class StoreResync {
     private let canGoBack: Bool
     private lazy var timer = OneShotTimer(member)
     private var waited = Duration.zero
+    /// The peers that have replied in the current round, and how long this monitor has probed without replies from a majority.
+    private var repliers: Set<Int> = []
+    private var unanswered = Duration.zero
 
     init(member: QuorumMember, advice: String, canGoBack: Bool) {
         self.canGoBack = canGoBack
@@ -45,21 +48,26 @@ final class StoreResync {
             if member.state != .synchronizing || now - member.sync.lastProgress > tunables.lease {
                 waited += .seconds(1)
             }
-            // ceph-mon needs this long to form a quorum without this monitor.
-            guard waited > tunables.leaseAckTimeout + tunables.electionTimeout + tunables.probeTimeout * 2
+            if member.state == .probing { unanswered += .seconds(1) }
+            // ceph-mon needs this long to form a quorum without this monitor. A minority cannot form one at all.
+            guard
+                waited > tunables.leaseAckTimeout + tunables.electionTimeout + tunables.probeTimeout * 2
+                    || unanswered > tunables.probeTimeout * 2
             else { return start() }
             member.exit(for: .abandoned)
         }
     }
 
     /// Begins a round of probes. Ranks may have changed since the last round.
-    func beginRound() { reportedLeaders = [:] }
+    func beginRound() { (reportedLeaders, repliers) = ([:], []) }
 
     func take(_ reply: MMonProbe, from session: MonitorPeer) {
         if member.hasFault(.copyFromAnyPeer) {
             return member.sync.start(from: session.addresses, full: true)
         }
         guard let sender = member.rank(of: session), hasSameMembers(reply) else { return }
+        repliers.insert(sender)
+        if repliers.count >= member.monmap.majority { unanswered = .zero }
         // The leader would otherwise wait for this monitor's acceptance until its timeouts expire.
         if reply.leader == sender, reply.quorum.contains(Int32(clamping: member.rank)) {
             member.send(PeerCodec.departure(), toRank: sender)

@@ -43,7 +43,8 @@ final class PeerWatch: MemberComponent {
         let now = environment.monotonicTime
         let since = peers[rank]?.awaitedSince ?? now
         peers[rank, default: Peer()].awaitedSince = since
-        return since + (peers[rank]?.backoff.allowance(at: now) ?? .zero)
+        return since
+            + max(peers[rank]?.backoff.allowance(at: now) ?? .zero, environment.diskActivity.electionTime)
     }
 
     func giveUp(on rank: Int, _ reason: Absence) { peers[rank, default: Peer()].absence = reason }

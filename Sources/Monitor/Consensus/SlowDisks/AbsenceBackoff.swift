@@ -18,9 +18,9 @@ struct AbsenceBackoff {
     }
 
     /// - Parameter isNeeded: whether the monitor returns because the others have no working quorum. Its disk is
-    ///   then still slow, so it would otherwise leave again at once.
+    ///   then still slow, but another absence might stop writes again, so it stays for at least a minute.
     mutating func noteReturning(at now: Duration, isNeeded: Bool) {
         returned = now
-        if isNeeded { earliestLeave = now + probation }
+        if isNeeded { earliestLeave = now + probation * 12 }
     }
 }

@@ -62,4 +62,8 @@ extension DiskActivity {
 
     /// How long a sync takes now, as far as is known.
     var syncTime: Duration { max(latestSync, currentWrite) }
+
+    /// How long an election and its recovery would stop writes on this disk. No shorter outage justifies an election.
+    var electionTime: Duration { syncTime * 10 }
+
 }

@@ -11,7 +11,8 @@ import MonitorStore
 /// only while a leader keeps confirming that its quorum can spare it (``SlowPeers``).
 final class SlowDiskFailover: MemberComponent {
     private struct Absence {
-        var lastCovered: Duration
+        /// How long the reports have gone unanswered. A stall of this monitor does not count.
+        var uncovered = Duration.zero
         var leaderSyncTime = Duration.zero
         /// Since when the disk has been fast again.
         var fastSince: Duration?
@@ -61,7 +62,7 @@ final class SlowDiskFailover: MemberComponent {
 
     /// Handles the leader's renewal of the permit to stay away.
     func noteCovered(leaderSyncTime: Duration) {
-        absence?.lastCovered = environment.monotonicTime
+        absence?.uncovered = .zero
         absence?.leaderSyncTime = leaderSyncTime
     }
 
@@ -98,7 +99,7 @@ final class SlowDiskFailover: MemberComponent {
     }
 
     private func leave(syncTime: Duration, at now: Duration) {
-        absence = Absence(lastCovered: now)
+        absence = Absence()
         comparison = DiskComparison()
         backoff.noteLeaving(at: now)
         member.notify(.steppedAside)
@@ -118,10 +119,12 @@ final class SlowDiskFailover: MemberComponent {
         guard member.tunables.slowDiskFailover else {
             return rejoin(because: "mon_slow_disk_failover is off", isNeeded: false)
         }
-        // The others need an election first. If slow disks delay it, a return would only start one more, so the wait grows with each absence.
+        // The others need an election first, and a return would only start one more.
         let timeout = min(
-            member.tunables.silenceTimeout + backoff.probation / 5, member.tunables.leaseAckTimeout)
-        guard now - known.lastCovered < timeout else {
+            member.tunables.silenceTimeout + max(backoff.probation / 5, disk.electionTime),
+            member.tunables.leaseAckTimeout)
+        absence?.uncovered += Self.interval
+        guard known.uncovered < timeout else {
             return rejoin(because: "the other monitors cannot spare this monitor", isNeeded: true)
         }
         let isSlow = DiskComparison.isSlow(disk.syncTime, comparedWith: known.leaderSyncTime)
