@@ -53,7 +53,7 @@ public enum MonitorDataDirectory {
     }
 
     /// Creates a directory that only its owner can access. An existing directory is left unchanged.
-    private static func makeDirectory(_ path: String) throws {
+    static func makeDirectory(_ path: String) throws {
         do {
             try FileSystem.makeDirectories(
                 FileSystem.parent(of: String(path.reversed().drop { $0 == "/" }.reversed())))

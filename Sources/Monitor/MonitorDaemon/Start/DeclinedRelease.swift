@@ -13,6 +13,7 @@ struct DeclinedRelease {
         guard let chosen = configuration.commandLine.release,
             let installed = configuration.installed?.release, chosen < installed
         else { return }
+        try MonitorDataDirectory.makeDirectory(configuration.dataDirectory)
         try MonitorDataDirectory.write("\(installed)\n", to: path)
     }
 

@@ -35,9 +35,10 @@ enum StoreTasks {
             osdmap = ByteBuffer(bytes: data)
             _ = try CephDecoder.decode(OSDMap.self, from: ByteBuffer(bytes: data), named: path)
         }
+        // A store without this record would rise to the installed release.
+        try DeclinedRelease(configuration: configuration).record()
         try MonitorDataDirectory.mkfs(
             MonitorMkfs(monmap: map, keyring: keyring, osdmap: osdmap), in: directory, engine: engine)
-        try DeclinedRelease(configuration: configuration).record()
         if map.level >= .reef {
             let isInstalled = configuration.version.release == map.level
             try writeOrigin(isInstalled ? configuration.version : .typical(of: map.level), to: directory)
