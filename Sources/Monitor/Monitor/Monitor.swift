@@ -24,6 +24,9 @@ public final class Monitor {
     /// The monotonic time at which this monitor was created.
     let began: Duration
     private let initialMonMap: MonMap
+    /// The quorum that an offline monitor reports in place of its own.
+    var recordedQuorum: RecordedQuorum?
+
     public internal(set) var counters = MonitorCounters()
 
     // MARK: Configuration

@@ -58,6 +58,10 @@ struct Ask: ParsableCommand {
             throw CommandError(
                 .again, "cannot run '\(arguments.prefix)': the store does not have the required state yet")
         }
+        let unknown = monitor.unknownParts(of: arguments.prefix)
+        if !unknown.isEmpty {
+            Terminal.note("unknown without a running monitor: \(unknown.joined(separator: "; "))")
+        }
         try show(reply, isJSON: request.format?.hasPrefix("json") == true)
     }
 

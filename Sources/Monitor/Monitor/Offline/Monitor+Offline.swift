@@ -7,6 +7,9 @@ extension Monitor {
     /// Acts as the leader without changing anything: reads are answered, changes are not possible.
     public func answerOffline() throws {
         member.leadOffline()
+        recordedQuorum = try RecordedQuorum(
+            in: environment.store, monmap, health: service(HealthService.self).report.checks)
+
         let metadata = try storedMonitorMetadata().monitors[Int32(clamping: rank)]
         if let pretty = metadata?["ceph_version"] { version = ProgramVersion(pretty: pretty) }
     }
@@ -36,6 +39,27 @@ extension Monitor {
         var answer: CommandReply?
         execute(arguments, session: .localAdministrator) { answer = $0 }
         return answer
+    }
+
+    /// The parts of a command's offline reply that only a running monitor knows.
+    package func unknownParts(of prefix: String) -> [String] {
+        let quorum =
+            recordedQuorum?.isCertain == true
+            ? [] : ["the quorum and its leader (inferred from the health checks)"]
+        let hasEpoch = electionEpoch > 0
+        let election = quorum + (hasEpoch ? [] : ["the election epoch"])
+        return switch prefix {
+        case "status", "quorum_status": election + ["the age of the quorum"]
+        case "mon stat": election
+        case "mon dump": quorum
+        case "mon ok-to-stop", "mon ok-to-rm", "mon ok-to-add-offline": quorum + ["which monitors run now"]
+        case "mon_status": election + ["the monitor's state, uptime and sessions"]
+        case "features": ["the connected daemons and clients"]
+        case "time-sync-status": ["the clock skews"]
+        case "connection scores dump": ["the current scores"]
+        case "report": quorum + ["the epochs that OSDs have reported"]
+        default: []
+        }
     }
 
     /// Reads everything that a monitor reads at startup, and changes nothing.

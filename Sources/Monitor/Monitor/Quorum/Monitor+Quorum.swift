@@ -14,10 +14,10 @@ extension Monitor {
     public var isInQuorum: Bool { member.isInQuorum }
 
     /// The ranks of the quorum's members; empty outside a quorum.
-    public var quorum: Set<Int> { member.quorum }
-    public var quorumNames: [String] { member.quorumNames }
+    public var quorum: Set<Int> { recordedQuorum?.members ?? member.quorum }
+    public var quorumNames: [String] { quorum.sorted().compactMap(monmap.name(ofRank:)) }
     /// The leader's rank; -1 outside a quorum.
-    public var leader: Int { member.leader }
+    public var leader: Int { recordedQuorum?.leader ?? member.leader }
     public var electionEpoch: UInt32 { member.electionEpoch }
     /// The monotonic time at which the quorum was formed.
     public var quorumSince: Duration { member.quorumState.since }

@@ -136,6 +136,19 @@ import Testing
         #expect(try TestEnvironment.start(environment).isLeader)
     }
 
+    @Test(arguments: [nil, 0, 2])
+    func `a store reports the quorum that it has recorded`(isolated: Int?) throws {
+        let quorum = try SteppedQuorum(settings: [:])
+        quorum.isolated = isolated
+        try quorum.advance(seconds: 20)
+        let offline = try Monitor.offline(
+            store: quorum.environments[1].store, name: nil, now: quorum.environments[1].now)
+        #expect(offline.quorum == quorum.monitors[1].quorum && offline.leader == quorum.monitors[1].leader)
+        #expect(
+            try ask("mon stat", asJSON: false, of: offline)?.hasSuffix(
+                quorum.monitors[1].quorumNames.joined(separator: ",") + "\n") == true)
+    }
+
     @Test func `the list of differing fields hides nothing but these fields`() throws {
         let differing = try DifferingFields()
         let json = #"{"epoch":3,"quorum_age":12,"a":[{"quorum_age":3}],"quorum":[0]}"#
