@@ -161,7 +161,9 @@ enum AlertRules {
             if command.prefix == "osd pool set", !["size", "min_size"].contains(command["var"]?.first) {
                 return false
             }
-            return argument.map(command.mentions) ?? true
+            return argument.map { value in
+                ["pool", "name", "entity", "key"].contains { command[$0] == [value] }
+            } ?? true
         }
         return command.map { AlertState.Cause(who: $0.entity, from: $0.address, command: $0.prefix) }
     }

@@ -42,7 +42,9 @@ import Testing
         let commands = try Tool.run(archive, "undelete", "auth", "client.nova", "--from", moment).text
         #expect(commands.contains("ceph auth import"), "\(commands)")
         let blame = try Tool.run(archive, "blame", "auth", "client.nova")
-        #expect(blame.text.contains("ceph auth rm client.nova"), "\(blame.text) \(blame.errorText)")
+        #expect(
+            blame.text.prefix { $0 != "\n" }.hasSuffix("ceph auth rm client.nova"),
+            "\(blame.text) \(blame.errorText)")
     }
 
     private var moment: String {

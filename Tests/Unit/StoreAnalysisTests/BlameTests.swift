@@ -66,6 +66,36 @@ struct BlameTests {
         #expect(try blame("pool nothing", in: RecordedMoments.newest()).isEmpty)
     }
 
+    @Test(arguments: [
+        (
+            "osd 2 reweight", "0", #""osd pool set", "pool": "p", "var": "recovery_priority", "val": "2""#,
+            false
+        ),
+        ("osd 2 reweight", "0", #""osd primary-affinity", "id": 2, "weight": 0.0"#, false),
+        ("osd 2 reweight", "0", #""osd in", "ids": ["2"]"#, false),
+        ("osd 2 reweight", "0", #""osd out", "ids": ["1", "osd.2"]"#, true),
+        ("osd 2 reweight", "0.299988", #""osd reweight", "id": 2, "weight": 0.3"#, true),
+        ("pool rbd rbd", "enabled", #""osd pool application enable", "pool": "other", "app": "rbd""#, false),
+        ("pool rbd size", "2", #""osd pool mksnap", "pool": "rbd", "snap": "s""#, false),
+        (
+            "rule host", "x",
+            #""osd crush rule create-replicated", "name": "r", "root": "default", "type": "host""#, false
+        ),
+        ("flag noout", "set", #""osd set-group", "flags": "noout", "who": ["h1"]"#, false),
+        ("fs files max_mds", "2", #""fs add_data_pool", "fs_name": "files", "pool": "p""#, false),
+    ])
+    func `A command is matched by the meaning of its arguments`(
+        words: String, new: String, json: String, matches: Bool
+    ) throws {
+        let subject = try BlameSubject(words.split(separator: " ").map(String.init))
+        let message = "from='client.?' entity='client.a' cmd='[{\"prefix\": \(json)}]': finished"
+        let command = try #require(LoggedCommand(LogEntry(message: message, channel: "audit"), version: 1))
+        let change = BlamedChange(
+            part: subject.part ?? "", old: "1", isOldKnown: true, new: new, service: subject.service,
+            version: 1, time: nil, isTimeEstimated: false)
+        #expect(CommandMatcher(subject, change).names(command) == matches)
+    }
+
     @Test func `Secrets are never shown`() throws {
         let changes = try blame("auth client.rbd", in: RecordedMoments.newest())
         let key = try #require(changes.first { $0.part == "key" }?.new)

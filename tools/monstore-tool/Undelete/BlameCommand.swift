@@ -18,7 +18,7 @@ struct BlameCommand: ParsableCommand {
             monstore-tool PATH blame flag noout
 
             Other objects: config-key KEY, rule NAME, crush, profile NAME, osd N, fs NAME [SETTING] and module NAME. A command \
-            is named if it finished when the object changed and mentions that object. Monitors do not log the arguments of \
+            is named if it finished when the object changed and its arguments match the change. Monitors do not log the arguments of \
             'config set' and 'config-key set', so only their sender is known. A time with '~' is estimated from nearby commits.
             """)
 
@@ -60,14 +60,13 @@ struct BlameCommand: ParsableCommand {
         } else {
             // Consecutive changes by the same command share one attribution.
             for (index, change) in changes.enumerated() {
-                try output.line(change.title)
-                if index + 1 < changes.count, changes[index + 1].timeAndVersion == change.timeAndVersion,
-                    changes[index + 1].verdict == change.verdict
+                if index == 0 || changes[index - 1].timeAndVersion != change.timeAndVersion
+                    || changes[index - 1].verdict != change.verdict
                 {
-                    continue
+                    for line in change.culprits { try output.line(line) }
+                    try output.line("  \(change.timeAndVersion)")
                 }
-                try output.line("  \(change.timeAndVersion)")
-                for line in change.culprits { try output.line("  \(line)") }
+                try output.line("  \(change.title)")
             }
         }
         try output.finish()

@@ -13,21 +13,26 @@ struct CommandMatcher {
         guard !command.isHidden, isOfKind(prefix), isAboutSubject(command) else { return false }
         switch subject.kind {
         case .pool: return isAboutPart(ofPool: command)
-        case .config: return prefix == "config rm" && command.mentions(change.part) && change.new == nil
+        case .config: return prefix == "config rm" && command["name"] == [change.part] && change.new == nil
         case .auth:
             if change.new == nil && change.part == "key" { return prefix != "auth caps" }
+            guard prefix == "auth caps" else {
+                return change.part == "key" || change.old == nil || change.new == nil
+                    || prefix.hasPrefix("fs ")
+            }
             // `caps` lists services and texts in turn.
-            if prefix == "auth caps", let new = change.new { return command.mentions(new) }
-            return true
-        case .flag: return prefix.hasPrefix("osd set") == (change.new == "set")
-        case .fs:
-            guard prefix == "fs set" else { return true }
-            let names = Self.settingNames[change.part] ?? [change.part]
-            return names.contains(command["var"]?.first ?? "") && says(command, "val")
+            let caps = command["caps"] ?? []
+            return change.part != "key"
+                && zip(caps, caps.dropFirst()).first { $0.0 == change.part }?.1 == change.new
+        case .flag: return ["osd set", "osd pause"].contains(prefix) == (change.new == "set")
+        case .fs: return isAboutPart(ofFilesystem: command)
         case .profile, .rule, .module:
-            let isEnd = [" rm", " disable"].contains(where: prefix.hasSuffix)
+            let isEnd =
+                [" rm", " disable"].contains(where: prefix.hasSuffix) || command["srcname"] == [subject.name]
             return isEnd == (change.new == nil)
-        case .configKey, .crush, .osd: return true
+        case .osd: return isAboutPart(ofOSD: command)
+        case .configKey: return change.new == nil || !["config-key rm", "config-key del"].contains(prefix)
+        case .crush: return true
         }
     }
 
@@ -40,7 +45,10 @@ struct CommandMatcher {
                 || ["config reset", "config assimilate-conf"].contains(prefix)
         case .configKey: return command.isHidden && change.new != nil
         case .auth: return prefix == "auth import"
-        case .rule, .crush, .osd: return ["osd setcrushmap", "osd crush set"].contains(prefix)
+        case .osd:
+            return prefix == "osd reweightn" && change.part == "reweight"
+                || ["osd new", "osd create"].contains(prefix) && command["id"] == nil && change.old == nil
+        case .rule, .crush: return ["osd setcrushmap", "osd crush set"].contains(prefix)
         case .pool, .flag, .profile, .fs, .module: return false
         }
     }
@@ -53,8 +61,8 @@ struct CommandMatcher {
             case .config: ["config "]
             case .configKey: ["config-key "]
             case .auth: ["auth ", "fs authorize", "fs deauthorize", "osd new", "osd purge", "osd destroy"]
-            case .flag: ["osd set", "osd unset"]
-            case .crush: ["osd crush ", "osd setcrushmap", "osd new", "osd purge", "osd pool create"]
+            case .flag: ["osd set", "osd unset", "osd pause", "osd unpause"]
+            case .crush: ["osd crush ", "osd setcrushmap", "osd purge", "osd pool create"]
             case .rule: ["osd crush rule ", "osd pool create"]
             case .profile: ["osd erasure-code-profile "]
             case .osd: ["osd "]
@@ -66,38 +74,72 @@ struct CommandMatcher {
 
     private func isAboutSubject(_ command: LoggedCommand) -> Bool {
         let name = subject.name
-        switch subject.kind {
-        case .crush: return command.prefix != "osd pool create" || command["pool_type"] == ["erasure"]
-        case .auth:
-            // `osd purge 3` removes the key of osd.3.
-            let number = name.hasPrefix("osd.") ? String(name.dropFirst(4)) : name
-            return command.mentions(name) || command.prefix.hasPrefix("osd ") && command.mentions(number)
-                || command.prefix.hasPrefix("fs ")
-                    && command.mentions(String(name.drop { $0 != "." }.dropFirst()))
-        case .osd: return command.mentions(name) || command.mentions("osd.\(name)")
-        case .pool:
-            return command.mentions(name)
-                || change.part == "name"
-                    && [change.old, change.new].contains { $0.map(command.mentions) ?? false }
-        default: return command.mentions(name)
+        func has(_ values: [String], in parameters: String...) -> Bool {
+            parameters.contains { command[$0]?.contains(where: values.contains) == true }
         }
+        return switch subject.kind {
+        case .crush: command.prefix != "osd pool create" || command["pool_type"] == ["erasure"]
+        // `osd purge 3` removes the key of osd.3.
+        case .auth: has([name], in: "entity") || has([name, String(name.trimmingPrefix("osd."))], in: "id")
+        case .osd: has([name, "osd.\(name)", "all", "any", "*"], in: "id", "ids")
+        case .pool:
+            has(
+                [name] + (change.part == "name" ? [change.old, change.new].compactMap(\.self) : []),
+                in: "pool", "srcpool", "destpool", "tierpool", "metadata", "data")
+        case .config: has([name], in: "who")
+        case .configKey: has([name], in: "key")
+        case .flag: has([name], in: "key") || name == "pause" && command.prefix.hasSuffix("pause")
+        // An erasure-coded pool gets a rule of its own name.
+        case .rule: has([name], in: "name", "srcname", "dstname", "pool")
+        case .profile: has([name], in: "name")
+        case .fs: has([name], in: "fs_name", "new_fs_name")
+        case .module: has([name], in: "module")
+        }
+    }
+
+    private func isAboutPart(ofOSD command: LoggedCommand) -> Bool {
+        switch command.prefix {
+        case "osd out": change.part == "reweight" && change.new == "0"
+        case "osd in": change.part == "reweight" && change.new != "0"
+        case "osd reweight", "osd primary-affinity":
+            command.prefix.hasSuffix(change.part) && says(command, "weight")
+        case "osd new", "osd create": change.old == nil
+        case "osd rm", "osd purge-actual", "osd purge-new": change.new == nil
+        default: false
+        }
+    }
+
+    private func isAboutPart(ofFilesystem command: LoggedCommand) -> Bool {
+        switch command.prefix {
+        case "fs set": setsPart(command)
+        case "fs new": change.old == nil
+        case "fs rm": change.new == nil
+        case "fs rename": change.old == nil || change.new == nil
+        case "fs fail": change.part == "joinable"
+        case "fs add_data_pool", "fs rm_data_pool": change.part == "data pools"
+        default: command.prefix == "fs reset"
+        }
+    }
+
+    private func setsPart(_ command: LoggedCommand) -> Bool {
+        (Self.settingNames[change.part] ?? [change.part]).contains(command["var"]?.first ?? "")
+            && says(command, "val")
     }
 
     private func isAboutPart(ofPool command: LoggedCommand) -> Bool {
         switch command.prefix {
+        // Setting `size` also changes `min_size`.
         case "osd pool set":
-            let names = Self.settingNames[change.part] ?? [change.part]
-            let variable = command["var"]?.first ?? ""
-            // Setting `size` also changes `min_size`.
-            if change.part == "min_size", variable == "size" { return true }
-            return names.contains(variable) && says(command, "val")
+            return setsPart(command) || change.part == "min_size" && command["var"] == ["size"]
+        case "osd pool stretch set", "osd pool stretch unset": return command[change.part] != nil
         case "osd pool set-quota": return command["field"] == [change.part]
         case "osd pool rename": return change.part == "name"
         case "osd pool create": return change.old == nil
         case "osd pool delete", "osd pool rm": return change.new == nil
         case _ where command.prefix.hasPrefix("osd pool application"): return command["app"] == [change.part]
         case "fs new", "fs add_data_pool": return change.part == "cephfs"
-        default: return true
+        default:
+            return command.prefix.hasPrefix("osd tier ") && PoolVariable.named(change.part)?.scope == .tiers
         }
     }
 
@@ -109,9 +151,11 @@ struct CommandMatcher {
 
     /// Whether the command's argument equals the new value.
     private func says(_ command: LoggedCommand, _ name: String) -> Bool {
-        guard let said = command[name]?.first.flatMap(Int.init), let new = change.new.flatMap(Int.init) else {
+        guard let said = command[name]?.first.flatMap(Double.init), let new = change.new.flatMap(Double.init)
+        else {
             return true
         }
-        return said == new
+        // Weights are stored in units of 2^-16.
+        return abs(said - new) < 0x1p-15
     }
 }

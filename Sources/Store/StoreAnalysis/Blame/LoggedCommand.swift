@@ -87,11 +87,6 @@ public struct LoggedCommand: Hashable, Sendable {
 
     package subscript(name: String) -> [String]? { arguments.first { $0.name == name }?.values }
 
-    /// Whether one of its arguments is that text.
-    package func mentions(_ text: String) -> Bool {
-        arguments.contains { $0.name != "prefix" && $0.values.contains(text) }
-    }
-
 }
 
 extension LoggedCommand: CephDumpable {
