@@ -14,6 +14,8 @@ package struct Planner {
     /// The OSDs that commands have created. Each boots once it has a CRUSH location.
     private var newOSDs: Set<Int32> = []
 
+    private lazy var hosts = Result { try source.daemonHosts() }
+
     /// The PG mappings that the steps of a plan may take together, which is about a minute of CPU time.
     private static let mappingBudget = 5_000_000
 
@@ -58,6 +60,8 @@ package struct Planner {
             previous = family
             let map = sandbox.osdMap
             steps.append(hasStopped ? runner.notRun(command) : try run(command))
+            if command.isAcknowledged { notes.append("Lines marked 'plan: harmless' are taken on trust.") }
+
             assessment.noteStep(from: map, to: sandbox.osdMap)
         }
         guard let first = request.failures.first else { return }
@@ -84,7 +88,7 @@ package struct Planner {
             return PlanStep(command, .unsupported, "the line needs a shell; write out plain commands")
         case .unknownEvent:
             var step = PlanStep(
-                command, .skipped, "unknown event; expected fail, start, add or 'wait until clean'")
+                command, .skipped, "unknown event; expected fail, start, add, harmless or 'wait until clean'")
             step.coverage = .notJudged
             return step
         case .event(let event): return PlanStep(command, .simulated, try simulate(event))
@@ -123,9 +127,7 @@ package struct Planner {
     private mutating func simulate(_ event: PlanEvent) throws -> String {
         switch event {
         case .fail(let target): return try fail([target])
-        case .start(let target):
-            assessment.note(monitors: hardware.monitors(in: [target]), areRunning: true)
-            return try hardware.start(hardware.osds(of: [target]))
+        case .start(let target): return try start(target)
         case .add(let disks): return try hardware.add(disks)
         case .waitUntilClean:
             try sandbox.markDownOSDsOut()
@@ -134,14 +136,35 @@ package struct Planner {
     }
 
     private mutating func fail(_ targets: [PlanEvent.Target]) throws -> String {
-        let (osds, monitors) = (try hardware.osds(of: targets), hardware.monitors(in: targets))
-        notes.append(
-            "Not modelled: failing managers and MDS daemons, and monitors that neither name nor location ties to a host."
-        )
+        var daemons: Set<AuthEntityName> = []
+        for target in targets {
+            let affected = try hardware.affected(by: target, hosts.get())
+            daemons.formUnion(affected.daemons)
+            if !affected.unlocated.isEmpty {
+                assessment.noteGap(
+                    "whether \(target.type) \(target.name) runs \(abbreviated(affected.unlocated)): the location is unknown"
+                )
+            }
+            if target.type != "osd" {
+                notes.append(
+                    "Not modelled: clients, and gateways such as RGW and NFS, that run on a failed host.")
+            }
+        }
+        let osds = hardware.osds(among: daemons)
         assessment.noteUndetectedFailure(
             of: osds.filter { sandbox.osdMap.isUp($0) && !sandbox.mayMarkDown($0) })
-        assessment.note(monitors: monitors, areRunning: false)
-        return try hardware.fail(osds) + monitors.map { ", mon.\($0) down" }.joined()
+        assessment.note(daemons, areRunning: false)
+        return try hardware.fail(osds)
+            + daemons.filter { $0.type != .osd }.map { ", \($0) down" }.sorted().joined()
+    }
+
+    private mutating func start(_ target: PlanEvent.Target) throws -> String {
+        let daemons = try hardware.affected(by: target, hosts.get()).daemons
+        assessment.note(daemons, areRunning: true)
+        let (osds, old) = (hardware.osds(among: daemons), before.osdMap)
+        // An OSD that was down while its neighbors ran has a fault that a reboot does not fix.
+        return try hardware.start(
+            osds.contains(where: old.isUp) ? osds.filter { old.isUp($0) || !old.exists($0) } : osds)
     }
 
     private mutating func report(gate: Severity?) throws -> PlanReport {

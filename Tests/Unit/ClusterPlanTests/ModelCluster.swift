@@ -20,6 +20,8 @@ struct ModelCluster {
     var keys = KeyRing()
     var configKeys: [String: String] = [:]
     var quorum: Set<String>? = ["a", "b", "c"]
+    var nodes = ["mon": ["m0": ["a"], "m1": ["b"], "m2": ["c"]]]
+    var fsMap: FSMap?
     var clients: [ClientGroup] = []
     var options: [(name: String, value: String)] = []
     /// The capacity of each OSD.
@@ -129,7 +131,7 @@ struct ModelCluster {
         var state = try ExportedState(
             monMap: monMap, osdMap: map.encodedWithCRC(features: map.encodingFeatures).bytes)
         let statistics = try statistics()
-        (state.keys, state.configKeys) = (keys, configKeys)
+        (state.keys, state.configKeys, state.fsMap) = (keys, configKeys, fsMap)
         if basis != .unknown { state.digest = statistics.digest }
         var store = try state.makeStore()
         if !setup.isEmpty {
@@ -141,6 +143,7 @@ struct ModelCluster {
         }
         var source = PlanSource(store: store)
         (source.clients, source.options, source.quorum) = (clients, options, quorum)
+        source.nodes = nodes
         if basis == .pgStatistics { source.statistics = statistics }
         return source
     }

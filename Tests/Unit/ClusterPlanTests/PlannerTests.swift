@@ -76,7 +76,6 @@ final class PlannerTests {
             } == [
                 "osdmap: pools[1 copies].min_size: 2 → 1", "osdmap: osds[3].in: 1 → 0",
                 "osdmap: osds[3].weight: 1 → 0",
-                "osdmap: osd_xinfo[3].old_weight: 0 → 65536",
             ])
     }
 

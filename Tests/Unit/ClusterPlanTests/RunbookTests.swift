@@ -15,6 +15,7 @@ final class RunbookTests {
 
     @Test(arguments: try planFixture("routines.txt").split(separator: "\n\n").map(String.init))
     func `a routine procedure is judged, and stops no I/O`(runbook: String) throws {
+        cluster.setup = ["auth add osd.2 mon 'profile osd'"]
         let report = try cluster.plan(runbook)
         #expect(
             report.headline.hasPrefix("I/O") && report.headline.contains("continues"),
@@ -44,6 +45,37 @@ final class RunbookTests {
             "sleep 5", "TOKEN=hunter2 deploy", "echo hunter2 | tee x", "# plan: wiat", "ceph osd out 1")
         #expect(report.notJudged == ["line 2: TOKEN …", "line 3: echo …", "line 4: wiat"])
         #expect(report.verdicts.last == .accepted && report.exitStatus == 3)
+    }
+
+    @Test func `an acknowledged line passes, but keeps the risks that were found`() throws {
+        let report = try cluster.plan(
+            "ceph config-key set a b # plan: harmless", "ceph osd set pause # plan: harmless")
+        #expect(report.notJudged.isEmpty && report.headline.hasPrefix("I/O stops"))
+    }
+
+    @Test(arguments: [
+        "while ! ceph osd stat; do\nceph osd set noout\ndone", "until ceph osd out 1; do reboot; done",
+    ])
+    func `a loop that does more than wait is not judged`(loop: String) throws {
+        #expect(try !cluster.plan(loop).notJudged.isEmpty)
+    }
+
+    @Test func `an outage that depends on clients names its condition, and fails the gate`() throws {
+        let report = try cluster.plan(arguments: "osd pool rename copies other --gate outage")
+        #expect(report.headline.hasPrefix("I/O may stop, if") && report.exitStatus == 2)
+    }
+
+    @Test func `restoring a removed file system stops no I/O`() throws {
+        cluster.setup = [try planFixture("setup.txt"), "fs fail files", "fs rm files --yes-i-really-mean-it"]
+        let report = try cluster.plan(
+            "fs new files meta data --fscid 1 --force --recover", "osd pool application rm extra cephfs data",
+            "fs add_data_pool files extra", "fs set files joinable true")
+        #expect(report.headline.contains("continues"), "\(report.rendered(as: .text))")
+    }
+
+    @Test func `the changes omit fields that repeat others or mean nothing`() throws {
+        let text = try cluster.plan("osd set noin", "osd create").rendered(as: .html)
+        #expect(!text.contains("flags_num") && !text.contains("address family"))
     }
 
     @Test func `new OSDs boot and receive PGs`() throws {

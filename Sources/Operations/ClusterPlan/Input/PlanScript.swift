@@ -10,9 +10,14 @@ enum PlanScript {
     /// - Throws: an error that names the line.
     static func commands(in bytes: [UInt8]) throws(PlanError) -> [PlannedCommand] {
         var commands: [PlannedCommand] = []
-        for line in try ShellLines.split(String(cephBytes: SavedText.utf8(bytes))) {
+        let lines = withoutWaitLoops(try ShellLines.split(String(cephBytes: SavedText.utf8(bytes))))
+        // A comment concerns all commands of its line.
+        let comments = Dictionary(
+            lines.filter { $0.comment.first == "plan:" }.map { ($0.number, Array($0.comment.dropFirst())) }
+        ) { $1 }
+        for line in lines {
             do {
-                commands += try steps(line)
+                commands += try steps(line, comment: comments[line.number])
             } catch {
                 throw PlanError(usage: "line \(line.number): \(error)")
             }
@@ -52,15 +57,39 @@ enum PlanScript {
     }
 
     /// A comment such as `# plan: fail host h3` is an event. It stands for the rest of its line, if that cannot be planned.
-    private static func steps(_ line: ShellLines.Line) throws(PlanError) -> [PlannedCommand] {
-        guard line.comment.first == "plan:" else { return line.words.isEmpty ? [] : [try command(line)] }
-        let words = Array(line.comment.dropFirst())
-        let event = try PlanEvent(words)
-        let step = PlannedCommand(event.map { .event($0) } ?? .unknownEvent, words, line: line.number)
-        guard !line.words.isEmpty else { return [step] }
-        var first = try command(line)
-        first.isDescribedByEvent = event != nil
-        return [first, step]
+    private static func steps(_ line: ShellLines.Line, comment: [String]?) throws(PlanError)
+        -> [PlannedCommand]
+    {
+        let (event, isAcknowledged) = (try PlanEvent(comment ?? []), comment == ["harmless"])
+        var steps: [PlannedCommand] = []
+        if !line.words.isEmpty {
+            var step = try command(line)
+            (step.isDescribedByEvent, step.isAcknowledged) = (event != nil, isAcknowledged)
+            steps.append(step)
+        }
+        if let comment, !line.comment.isEmpty, !isAcknowledged {
+            steps.append(
+                PlannedCommand(event.map { .event($0) } ?? .unknownEvent, comment, line: line.number))
+        }
+        return steps
+    }
+
+    private static let idlePrograms = ["sleep", "wait", "echo", "set"]
+
+    /// Reduces each loop that only sleeps until a command succeeds to that command.
+    private static func withoutWaitLoops(_ script: [ShellLines.Line]) -> [ShellLines.Line] {
+        var lines = script
+        for (start, line) in script.enumerated() {
+            guard let keywords = [["until"], ["while", "!"]].first(where: { line.words.starts(with: $0) })
+            else { continue }
+            let body = script[(start + 1)...].prefix {
+                !$0.needsShell && ($0.words.first { $0 != "do" }.map(idlePrograms.contains) ?? true)
+            }
+            guard script.dropFirst(body.endIndex).first?.words == ["done"] else { continue }
+            lines[start].words.removeFirst(keywords.count)
+            for index in (start + 1)...body.endIndex { lines[index].words = [] }
+        }
+        return lines
     }
 
     private static func command(_ line: ShellLines.Line) throws(PlanError) -> PlannedCommand {
@@ -69,7 +98,7 @@ enum PlanScript {
         if line.words == ["wait", "until", "clean"] {
             return PlannedCommand(.event(.waitUntilClean), line.words, line: line.number)
         }
-        if ["sleep", "wait", "echo", "set"].contains(line.words.first) {
+        if idlePrograms.contains(line.words.first ?? "") {
             return PlannedCommand(.idle, line.words, line: line.number)
         }
         // The options of other programs must not be read as those of `ceph`.

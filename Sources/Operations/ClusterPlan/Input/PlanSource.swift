@@ -15,6 +15,8 @@ package struct PlanSource {
     package var clients: [ClientGroup]?
     /// The names of the monitors in the quorum; nil if they are unknown.
     package var quorum: Set<String>?
+    /// The daemons of each type on each host, as `node ls` lists them; nil to take them from the store.
+    package var nodes: [String: [String: [String]]]?
     /// The manager's statistics of each PG and OSD; nil if they are unknown.
     package var statistics: PGMap?
     /// The cluster's commands, including those of manager modules; nil to take them from the store.

@@ -25,6 +25,8 @@ package struct PlannedCommand: Sendable, Equatable {
 
     /// Whether the next step is an event that describes the effect of this line.
     var isDescribedByEvent = false
+    /// Whether the operator vouches for the effects that no check covers.
+    var isAcknowledged = false
 
     package init(_ words: [String], input: ByteBuffer = ByteBuffer(), line: Int? = nil) {
         (self.words, self.input, self.line) = (words, input, line)

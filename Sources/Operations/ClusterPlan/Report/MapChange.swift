@@ -9,13 +9,15 @@ struct MapChange: Sendable {
     let map: String
     let difference: ValueDifference
 
-    /// Epochs and timestamps, which will differ when the commands really run, and positions in buckets.
-    private static let bookkeeping: Set<Substring> = [
+    /// Epochs and timestamps, which will differ when the commands really run, positions in buckets, and fields that repeat others.
+    private static let bookkeeping: Set<String> = [
         "epoch", "modified", "last_change", "last_changed", "last_up_change", "last_in_change",
         "crush_version",
         "last_force_op_resend", "last_force_op_resend_prenautilus", "last_force_op_resend_preluminous",
         "down_at",
-        "down_stamp", "snap_epoch", "btime", "last_failure", "last_failure_osd_epoch", "pos",
+        "down_stamp", "snap_epoch", "btime", "last_failure", "last_failure_osd_epoch", "pos", "flags_num",
+        "flags_set", "osd_xinfo", "up_from", "up_thru", "last_clean_begin", "last_clean_end", "public_addr",
+        "cluster_addr", "heartbeat_back_addr", "heartbeat_front_addr",
     ]
 
     static func all(from before: SandboxState, to after: SandboxState, configKeys: [ConfigKeyChange])
@@ -25,10 +27,9 @@ struct MapChange: Sendable {
         func compare<Map: CephDumpable & Equatable>(_ name: String, _ old: Map, _ new: Map) -> [MapChange] {
             guard old != new else { return [] }
             return ValueDifference.all(
-                from: ValueTree(of: ComparedMap(old), level: level),
-                to: ValueTree(of: ComparedMap(new), level: level)
+                from: essence(ValueTree(of: ComparedMap(old), level: level)),
+                to: essence(ValueTree(of: ComparedMap(new), level: level))
             )
-            .filter { !bookkeeping.contains($0.path.split(separator: ".").last ?? "") }
             .map { MapChange(map: name, difference: $0) }
         }
         let (oldOSDs, newOSDs) = withoutCommonParts(before.osdMap, after.osdMap)
@@ -41,6 +42,20 @@ struct MapChange: Sendable {
             + compare("nvmeofgw", before.gateways, after.gateways)
             + compare("auth", Capabilities(keys: before.keys), Capabilities(keys: after.keys))
             + configKeys.compactMap(MapChange.init(_:)) + crush.filter(\.isInShadowTree)
+    }
+
+    private static func essence(_ tree: ValueTree) -> ValueTree {
+        switch tree {
+        case .array(let items): return .array(items.map(essence))
+        case .object(var members):
+            members.removeAll {
+                bookkeeping.contains($0.name) || $0.name == "flags" && tree["flags_names"] != nil
+                    || $0.value["addrvec"] == .array([])
+            }
+            for index in members.indices { members[index].value = essence(members[index].value) }
+            return .object(members)
+        default: return tree
+        }
     }
 
     private init(map: String, difference: ValueDifference) { (self.map, self.difference) = (map, difference) }

@@ -41,6 +41,7 @@ extension PlanRisk: CephDumpable {
     func dump(to formatter: inout CephFormatter) {
         formatter.string("code", code)
         formatter.string("severity", severity.name)
+        if let condition { formatter.string("only_if", condition) }
         if let onlyAfter { formatter.string("only_after", onlyAfter) }
         formatter.string("message", message)
         formatter.strings("items", each: "item", items)

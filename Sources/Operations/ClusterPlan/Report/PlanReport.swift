@@ -56,6 +56,7 @@ package struct PlanReport: Sendable {
     var headline: String {
         let severity = risks.first?.severity
         if severity == .dataLoss { return "Data is lost, and I/O to that data stops." }
+        if let condition = risks.first?.condition { return "I/O may stop, if \(condition)." }
         if severity == .outage { return "I/O stops for some or all clients." }
         if isRefused { return "Unknown whether I/O continues: a command is refused." }
         if !notJudged.isEmpty { return "Unknown whether I/O continues: parts of the plan are not judged." }

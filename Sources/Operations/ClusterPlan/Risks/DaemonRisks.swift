@@ -6,9 +6,12 @@ import Monitor
 struct DaemonRisks {
     let before: SandboxState
     let after: SandboxState
+    let stoppedManagers: Set<String>
 
     var all: [PlanRisk] {
-        let hasLostManager = before.mgrMap.activeGID != 0 && after.mgrMap.activeGID == 0
+        let hasLostManager =
+            before.mgrMap.activeGID != 0
+            && (after.mgrMap.activeGID == 0 || stoppedManagers.isSuperset(of: after.mgrMap.allNames))
         let risks = [
             PlanRisk(
                 .degraded, "MGR_DOWN", hasLostManager ? [before.mgrMap.activeName] : [], "manager",

@@ -6,12 +6,17 @@ import Monitor
 struct FilesystemRisks {
     let before: SandboxState
     let after: SandboxState
+    /// The MDS daemons on failed hosts, which the FSMap still has.
+    let stopped: Set<String>
 
     var all: [PlanRisk] {
         [
             risk(.outage, "FS_CLOSED", "closed to some or all clients") {
                 Self.isClosed($1.mdsMap, since: $0.mdsMap)
             },
+            risk(.outage, "FS_CLOSED", "closed to some clients") {
+                Self.requiresMore($1.mdsMap, than: $0.mdsMap)
+            }?.only(if: "a client lacks a required feature"),
             risk(.outage, "FS_RANK_DOWN", "with a rank that no MDS takes over") {
                 losesRank($0, $1) && !canFailOver($1)
             },
@@ -52,27 +57,38 @@ struct FilesystemRisks {
         return PlanRisk(severity, code, affected.values.map(\.mdsMap.fsName), "file system", fate)
     }
 
-    private static func isClosed(_ new: MDSMap, since old: MDSMap) -> Bool {
-        let requiresMore = FSFeatures.names(at: .newest).indices.contains {
+    private static func requiresMore(_ new: MDSMap, than old: MDSMap) -> Bool {
+        FSFeatures.names(at: .newest).indices.contains {
             new.requiredClientFeatures.contains($0) && !old.requiredClientFeatures.contains($0)
         }
-        return requiresMore || new.flags.subtracting(old.flags).contains(.refuseClientSession)
+    }
+
+    private static func isClosed(_ new: MDSMap, since old: MDSMap) -> Bool {
+        new.flags.subtracting(old.flags).contains(.refuseClientSession)
             || new.maxMDS == 0 && old.maxMDS > 0
     }
 
     private func losesRank(_ old: Filesystem, _ new: Filesystem) -> Bool {
-        old.mdsMap.up.contains { new.mdsMap.up[$0.key] != $0.value }
+        old.mdsMap.up.contains { new.mdsMap.up[$0.key] != $0.value } || !stoppedRanks(new.mdsMap).isEmpty
+    }
+
+    private func stoppedRanks(_ map: MDSMap) -> [Int32] {
+        map.up.filter { map.info[$0.value].map { stopped.contains($0.name) } ?? false }.keys
     }
 
     private func canFailOver(_ filesystem: Filesystem) -> Bool {
         let map = filesystem.mdsMap
         let standbys = after.fsMap.standbyDaemons.values.count {
-            !$0.isLaggy && !$0.isFrozen && [-1, filesystem.fscid].contains($0.joinFSCID)
+            !stopped.contains($0.name) && !$0.isLaggy && !$0.isFrozen
+                && [-1, filesystem.fscid].contains($0.joinFSCID)
         }
         let vacancies = after.fsMap.filesystems.values.map(\.mdsMap).reduce(0) { sum, map in
             sum
-                + map.failed.count { rank in
-                    !map.info.contains { $0.value.state == .standbyReplay && $0.value.rank == rank }
+                + (Array(map.failed) + stoppedRanks(map)).count { rank in
+                    !map.info.contains {
+                        $0.value.state == .standbyReplay && $0.value.rank == rank
+                            && !stopped.contains($0.value.name)
+                    }
                 }
         }
         return map.damaged.isEmpty && map.flags.isDisjoint(with: [.notJoinable, .refuseClientSession])

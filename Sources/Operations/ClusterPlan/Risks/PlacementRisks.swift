@@ -8,6 +8,9 @@ struct PlacementRisks {
     let problems: [PlacementTally.Problem: Set<PGID>]
     let before: SandboxState
     let after: SandboxState
+    let usage: ClusterUsage
+    /// The OSDs that `osd down` has named, and whose processes still run.
+    let markedDown: Set<Int32>
 
     var gaps: [String] {
         let mayFill = movement.pgs > 0 || after.osdMap.fullRatio < before.osdMap.fullRatio
@@ -36,7 +39,21 @@ struct PlacementRisks {
         return PlanRisk(
             severity: problem == .down || problem == .inactive ? .outage : .degraded, code: code,
             message: "\(counted(pgs.count, "PG")) \(text), in \(abbreviated(names))",
-            items: pgs.map(\.description))
+            items: pgs.map(\.description)
+        ).only(if: condition(for: pgs))
+    }
+
+    private func condition(for pgs: [PGID]) -> String? {
+        let (old, new) = (before.osdMap, after.osdMap)
+        if Set(pgs.map(\.pool)).allSatisfy({ !old.pools.contains($0) || usage.size(ofPool: $0)?.objects == 0 }
+        ) {
+            return "a client uses a pool that is empty now"
+        }
+        let down = old.osdNumbers.filter { old.isUp($0) && !new.isUp($0) }
+        if !down.isEmpty, down.allSatisfy(markedDown.contains), !new.flags.contains(.noUp) {
+            return "an OSD that is marked down does not boot again"
+        }
+        return nil
     }
 
     private var domainRisks: [PlanRisk?] {
@@ -66,7 +83,8 @@ struct PlacementRisks {
             return PlanRisk(
                 severity: name == "full" ? .outage : name == "nearfull" ? .notice : .degraded, code: code,
                 message: "\(counted(osds.count, "OSD")) above the \(name) ratio of \(new.asPercent): \(list)",
-                items: osds.map { "osd.\($0.id)" })
+                items: osds.map { "osd.\($0.id)" }
+            ).only(if: new < old ? nil : "clients fill the space that backfill leaves")
         }
     }
 

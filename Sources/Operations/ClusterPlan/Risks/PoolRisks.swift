@@ -6,9 +6,11 @@ struct PoolRisks {
     private let before: OSDMap
     private let after: OSDMap
     private let usage: ClusterUsage
+    /// The file systems before the plan.
+    private let fsMap: FSMap
 
-    init(before: OSDMap, after: OSDMap, _ usage: ClusterUsage) {
-        (self.before, self.after, self.usage) = (before, after, usage)
+    init(before: OSDMap, after: OSDMap, _ usage: ClusterUsage, fsMap: FSMap) {
+        (self.before, self.after, self.usage, self.fsMap) = (before, after, usage, fsMap)
     }
 
     var all: [PlanRisk] { (settingRisks + clientRisks + [autoscalerRisk]).compactMap(\.self) }
@@ -52,9 +54,12 @@ struct PoolRisks {
             risk(.outage, "POOL_RENAMED", "renamed, while clients and capabilities keep the old name") {
                 id, _, _ in before.poolNames[id] != after.poolNames[id]
             },
+            // No client needs the tag that a removed file system has left. The first FSMap may stand for an unknown one.
             risk(.outage, "POOL_TAG_REMOVED", "without an application tag that capabilities may require") {
-                _, old, new in
-                old.applicationMetadata.contains { name, tags in
+                id, old, new in
+                old.applicationMetadata.filter {
+                    $0.key != "cephfs" || fsMap.usesPool(id) || fsMap.epoch <= 1
+                }.contains { name, tags in
                     new.applicationMetadata[name].map { kept in tags.contains { kept[$0.key] != $0.value } }
                         ?? true
                 }

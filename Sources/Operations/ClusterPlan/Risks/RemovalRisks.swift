@@ -48,7 +48,7 @@ struct RemovalRisks {
         }
     }
 
-    /// The secrets of a removed OSD are of no further use.
+    /// The secrets of a removed OSD are of no further use, and neither is the cephx key of one that is down and out.
     private var secrets: [PlanRisk?] {
         let map = after.osdMap
         let osds = map.osdNumbers.filter {
@@ -59,7 +59,8 @@ struct RemovalRisks {
         func keyRisk(_ code: String, _ names: [AuthEntityName], _ fate: String) -> PlanRisk? {
             let isUsed = names.contains {
                 $0.type == .osd
-                    ? osds.contains(Int32($0.id) ?? -1) : !$0.id.hasPrefix("osd-lockbox.") || namesDisk($0.id)
+                    ? Int32($0.id).map { osds.contains($0) && (map.isUp($0) || map.isIn($0)) } ?? false
+                    : !$0.id.hasPrefix("osd-lockbox.") || namesDisk($0.id)
             }
             return PlanRisk(isUsed ? .outage : .notice, code, names.map(\.description), "cephx key", fate)
         }

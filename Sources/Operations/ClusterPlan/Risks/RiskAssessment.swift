@@ -8,7 +8,8 @@ struct RiskAssessment {
     private let source: PlanSource
     private let usage: ClusterUsage
     private var data: DataLocation
-    private var stoppedMonitors: Set<String> = []
+    private var stopped: Set<AuthEntityName> = []
+    private var markedDown: Set<Int32> = []
     /// The risks of commands and events that the maps do not show.
     private var direct: [PlanRisk?] = []
     private var intermediate: [PlanRisk] = []
@@ -27,9 +28,11 @@ struct RiskAssessment {
 
     mutating func noteStep(from old: OSDMap, to new: OSDMap) { data.noteStep(from: old, to: new) }
 
-    mutating func note(monitors: [String], areRunning: Bool) {
-        if areRunning { stoppedMonitors.subtract(monitors) } else { stoppedMonitors.formUnion(monitors) }
+    mutating func note(_ daemons: Set<AuthEntityName>, areRunning: Bool) {
+        if areRunning { stopped.subtract(daemons) } else { stopped.formUnion(daemons) }
     }
+
+    mutating func noteGap(_ text: String) { gaps.insert(text) }
 
     mutating func noteUndetectedFailure(of osds: [Int32]) {
         direct.append(
@@ -39,12 +42,22 @@ struct RiskAssessment {
     }
 
     mutating func noteCommand(_ command: CommandArguments) throws {
+        if command.prefix == "osd down" {
+            markedDown.formUnion(try command.strings("ids").compactMap { Int32($0.trimmingPrefix("osd.")) })
+        }
         direct.append(try RemovalRisks.risk(of: command, in: before.osdMap, usage))
     }
 
     /// - Returns: the reason why the wait never ends, if there is one.
     mutating func waitUntilClean(_ map: OSDMap) throws -> String? {
-        let obstacle = try data.recover(to: map)
+        if !data.areAllPGsActive { gaps.insert("whether a wait ends: not all PGs are known to be active") }
+        let isTooFull = try movement(to: map).osds.contains {
+            $0.isUp && $0.netGain > 0 && map.backfillFullRatio > 0
+                && $0.fill?.after ?? 0 > Double(map.backfillFullRatio)
+        }
+        let obstacle = isTooFull ? "OSDs reach the backfillfull ratio" : try data.recover(to: map)
+        if obstacle != nil { gaps.insert("the steps after a wait that never ends") }
+
         direct.append(
             obstacle.map {
                 PlanRisk(severity: .degraded, code: "NEVER_CLEAN", message: "the wait never ends: \($0)")
@@ -67,7 +80,7 @@ struct RiskAssessment {
         let all =
             last + direct.compactMap(\.self)
             + intermediate.filter { risk in !last.contains { $0.covers(risk) } }
-        report.risks = all.sorted { $0.severity > $1.severity }
+        report.risks = all.sorted { $0.weight > $1.weight }
         report.gaps = gaps.sorted()
         report.clearedChecks = HealthChanges(from: before.health, to: after.health).cleared
         if after.osdMap.epoch != before.osdMap.epoch { report.movement = try movement(to: after.osdMap) }
@@ -91,20 +104,22 @@ struct RiskAssessment {
     private mutating func risks(in sandbox: MonitorSandbox, withPlacement: Bool) throws -> [PlanRisk] {
         let after = sandbox.state
         var risks = withPlacement ? try placementRisks(after) : []
-        let pools = PoolRisks(before: before.osdMap, after: after.osdMap, usage)
+        let pools = PoolRisks(before: before.osdMap, after: after.osdMap, usage, fsMap: before.fsMap)
         let access = AccessRisks(
             before: before, after: after, clients: source.clients, hasKeys: source.missing[.keys] == nil)
         let monitors = MonitorRisks(
-            before: before, after: after, quorum: source.quorum, stopped: stoppedMonitors)
+            before: before, after: after, quorum: source.quorum, stopped: stopped.ids(of: .mon))
         let hasDownPGs = risks.contains { $0.code == "PG_DOWN" }
         risks +=
             RemovalRisks(
                 before: before, after: after, configKeys: try sandbox.changedConfigKeys(), usage: usage,
                 data: data, hasDownPGs: hasDownPGs
             ).all
-        risks += pools.all + monitors.all + FilesystemRisks(before: before, after: after).all + access.all
         risks +=
-            DaemonRisks(before: before, after: after).all
+            pools.all + monitors.all
+            + FilesystemRisks(before: before, after: after, stopped: stopped.ids(of: .mds)).all + access.all
+        risks +=
+            DaemonRisks(before: before, after: after, stoppedManagers: stopped.ids(of: .mgr)).all
             + HealthChanges(from: before.health, to: after.health).raised
         gaps.formUnion(pools.gaps + access.gaps + monitors.gaps)
         return risks
@@ -120,7 +135,9 @@ struct RiskAssessment {
                 $0.union($1)
             }
         }
-        let placement = PlacementRisks(movement: total, problems: problems, before: before, after: after)
+        let placement = PlacementRisks(
+            movement: total, problems: problems, before: before, after: after, usage: usage,
+            markedDown: markedDown.filter { !stopped.contains(AuthEntityName(.osd, "\($0)")) })
         gaps.formUnion(placement.gaps)
         return placement.all + CrushRisks(before: before.osdMap, after: after.osdMap).all
     }

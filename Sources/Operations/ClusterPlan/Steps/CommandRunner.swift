@@ -36,7 +36,13 @@ struct CommandRunner {
                 return (PlanStep(command, verdict, message, arguments: known), nil)
             }
             return (try execute(arguments, of: command), arguments)
+        } catch let error as CommandError
+            where command.kind == .bare && error.status.hasPrefix("no valid command found")
+        {
+            // Programs such as `rbd` share their names with manager modules.
+            return (PlanStep(command, .unsupported, "not a command of this cluster"), nil)
         } catch let error as CommandError {
+
             if source.commands == nil, error.status.hasPrefix("no valid command found") {
                 notes.append("Commands of manager modules, such as orch and balancer, cannot be planned.")
             }
@@ -83,6 +89,7 @@ struct CommandRunner {
         }
         var step = PlanStep(command, .accepted, reply.status, arguments: arguments)
         step.coverage = try Coverage(of: arguments)
+        if step.coverage == .notJudged, command.isAcknowledged { step.coverage = nil }
         step.changedNothing = arguments.prefix.hasPrefix("osd ") && sandbox.osdMap.epoch == epoch
         return step
     }

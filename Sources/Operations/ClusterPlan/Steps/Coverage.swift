@@ -14,7 +14,8 @@ enum Coverage: Equatable, Sendable {
 
     /// - Returns: nil if the command has no valid declaration.
     init?(declaredFor prefix: String) {
-        let words = CommandTable.planChecks[prefix] ?? []
+        let words =
+            CommandTable.planChecks[prefix] ?? (Self.balancerCommands.contains(prefix) ? ["harmless"] : [])
         let checks = words.compactMap(Check.init)
         switch words {
         case ["harmless"]: self = .harmless
@@ -26,12 +27,42 @@ enum Coverage: Equatable, Sendable {
 
     init(of arguments: CommandArguments) throws {
         self = Coverage(declaredFor: arguments.prefix) ?? .notJudged
+        if ["config set", "config rm"].contains(arguments.prefix),
+            Self.isTuning(try arguments.required("name"), value: try arguments.string("value"))
+        {
+            self = .harmless
+        }
         guard let (parameter, names) = Self.reviewedVariables[arguments.prefix] else { return }
         let variable = try arguments.string(parameter) ?? ""
         let isTierVariable = PoolVariable.named(variable)?.scope == .tiers
         if !isTierVariable, !names.split(whereSeparator: \.isWhitespace).contains(variable[...]) {
             self = .notJudged
         }
+    }
+
+    /// The balancer moves PGs only within their rules, and they stay active.
+    private static let balancerCommands = [
+        "on", "off", "mode", "optimize", "execute", "rm", "reset", "pool add", "pool rm",
+    ].map { "balancer \($0)" }
+
+    /// Whether an option only changes logging, warnings or the pace of background work. A limit of 0 could stop recovery.
+    private static func isTuning(_ option: String, value: String?) -> Bool {
+        let limits = ["osd_max_backfills", "osd_recovery_max_"]
+        let others = [
+            "debug_", "mon_warn_", "log_to_", "mon_cluster_log_to_", "osd_recovery_sleep",
+            "osd_recovery_op_priority", "osd_mclock_profile",
+            "osd_mclock_override_recovery_settings", "osd_max_scrubs", "osd_scrub_begin_", "osd_scrub_end_",
+            "osd_scrub_sleep", "osd_scrub_load_threshold",
+            "osd_scrub_min_interval", "osd_scrub_max_interval", "osd_scrub_during_recovery",
+            "osd_deep_scrub_interval", "osd_snap_trim_sleep", "osd_delete_sleep",
+            "mon_osd_down_out_interval", "mon_allow_pool_", "target_max_misplaced_ratio", "mgr/balancer/",
+        ]
+        // The other `debug_` options, which inject faults, are booleans.
+        if option.hasPrefix("debug_"), value?.allSatisfy({ $0.isNumber || $0 == "/" }) == false {
+            return false
+        }
+        return others.contains(where: option.hasPrefix)
+            || limits.contains(where: option.hasPrefix) && Int(value ?? "1") ?? 0 > 0
     }
 
     /// The variables of `set` commands whose effects are checked or harmless. A new variable is not judged until it is listed.

@@ -45,7 +45,10 @@ struct DataLocation {
         let isMisplaced = movement.osds.contains {
             $0.isUp && ($0.sums.pgsAfter < $0.sums.pgsBefore || $0.sums.pending < 0)
         }
-        let flags = planned.flags.intersection(isMisplaced ? .pausingBackfill : .noRecover)
+        // An OSD that returns catches up from the PG logs, but a replacement needs backfill.
+        let isReplaced = map.osdNumbers.contains { map.isIn($0) && !planned.isIn($0) }
+        let flags = planned.flags.intersection(
+            isMisplaced ? .pausingBackfill : isReplaced ? [.noRecover, .noBackfill] : .noRecover)
         if !flags.isEmpty, movement.pgs > 0 || !areAllPGsClean { return "\(flags.names) is set" }
         (map, usage) = (end, ClusterUsage(of: end, statistics: nil, digest: PGMapDigest()))
         (isInitial, areAllPGsClean, areAllPGsActive) = (false, true, true)

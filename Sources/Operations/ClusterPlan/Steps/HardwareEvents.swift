@@ -6,20 +6,17 @@ import Monitor
 struct HardwareEvents {
     let sandbox: MonitorSandbox
 
-    func osds(of targets: [PlanEvent.Target]) throws -> [Int32] {
-        Set(try targets.flatMap { try Self.osds(of: $0, in: sandbox.osdMap) }).sorted()
+    func affected(by target: PlanEvent.Target, _ hosts: DaemonHosts) throws -> DaemonHosts.Affected {
+        let map = sandbox.osdMap
+        // A host need not have OSDs.
+        let osds =
+            hosts.knows(target)
+            ? (try? Self.osds(of: target, in: map)) ?? [] : try Self.osds(of: target, in: map)
+        return hosts.affected(by: target, osds: osds, in: sandbox.state)
     }
 
-    /// The monitors that have the name of a bucket in one of the targets, or that bucket in their location.
-    func monitors(in targets: [PlanEvent.Target]) -> [String] {
-        let crush = sandbox.osdMap.crush
-        let buckets = Set(
-            targets.compactMap { crush.item(named: $0.name) }.flatMap(crush.subtree(of:)).compactMap {
-                crush.itemNames[$0]
-            })
-        return sandbox.state.monMap.monitors.filter {
-            buckets.contains($0.key) || $0.value.crushLocation.values.contains(where: buckets.contains)
-        }.keys
+    func osds(among daemons: Set<AuthEntityName>) -> [Int32] {
+        daemons.ids(of: .osd).compactMap { Int32($0) }.filter(sandbox.osdMap.exists).sorted()
     }
 
     private static func osds(of target: PlanEvent.Target, in map: OSDMap) throws(PlanError) -> [Int32] {
@@ -48,7 +45,7 @@ struct HardwareEvents {
     /// The OSDs go down, and the monitor then marks them out according to its own rules.
     func fail(_ osds: [Int32]) throws -> String {
         let wereIn = osds.filter(sandbox.osdMap.isIn)
-        try run("osd down", ["ids": .strings(osds.map(String.init))])
+        if !osds.isEmpty { try run("osd down", ["ids": .strings(osds.map(String.init))]) }
         try sandbox.markDownOSDsOut()
         let (map, options) = (sandbox.state.osdMap, sandbox.state.options)
         let stayIn = wereIn.count(where: map.isIn)

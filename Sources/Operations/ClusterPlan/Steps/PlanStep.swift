@@ -49,7 +49,8 @@ struct PlanStep: Sendable {
         line = planned.line
         let isForeign = verdict == .unsupported || message.contains("no valid command found")
         (self.verdict, self.message) =
-            isForeign && planned.isDescribedByEvent ? (.skipped, "") : (verdict, masked.masking(message))
+            isForeign && planned.isDescribedByEvent || verdict == .unsupported && planned.isAcknowledged
+            ? (.skipped, "") : (verdict, masked.masking(message))
         if self.verdict == .unsupported { coverage = .notJudged }
     }
 

@@ -52,7 +52,11 @@ package struct ClusterReader {
         let clients = try await readClients()
         try await readMaps(maps, isAllowed: clients != nil)
         let quorum = try await readQuorum()
+        let nodes = try await optional("the hosts of the daemons") {
+            try PlanSource.nodes(in: await $0.query("node ls"))
+        }
         try await readConfiguration()
+
         try await readObjectStores()
         try await readPoolTotals()
         // Reading secrets needs more than read capabilities, so it is tried only for commands that use them.
@@ -65,7 +69,7 @@ package struct ClusterReader {
         (source.commands, source.clients, source.options, source.statistics) = (
             matcher, clients, options, statistics
         )
-        (source.missing, source.notes, source.quorum) = (missing, notes, quorum)
+        (source.missing, source.notes, source.quorum, source.nodes) = (missing, notes, quorum, nodes ?? [:])
         return source
     }
 
