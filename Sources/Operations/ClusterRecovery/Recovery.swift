@@ -127,7 +127,23 @@ package final class Recovery {
                 "cannot recover \(target.path): in use by \(holder). If `ceph -s` works, no recovery is needed; "
                     + "otherwise stop the monitor first")
         }
+        try offerShortPath()
         if !settings.allowsRunningOSDs { try found.requireStoppedOSDs(deployment) }
+    }
+
+    /// One intact store of a cluster with several monitors needs only a new monmap.
+    private func offerShortPath() throws {
+        // The plan reports a store that cannot be read.
+        guard let store = try? SnapshotStore(path: MonitorDirectory(path: target.path).database),
+            let map = StoreProfile(store).monMap, map.count > 1,
+            let name = Deployment.member(ofDirectory: target.path, in: map),
+            try StoreChecker.check(store).count(.error) == 0, !StoreProfile(store).hasUnfinishedSync
+        else { return }
+        if case .old = StoreAge(of: StoreProfile(store).osdMap) { return }
+        context.report(
+            "the store of mon.\(name) is intact. If that monitor was in the last quorum, no recovery is needed, and the OSDs can keep running: "
+                + "run `monstore-tool \(Escape.shellWord(target.path)) monmap --only \(Escape.shellWord(name))`, and start the monitor"
+        )
     }
 
     /// Reads all sources that were collected so far, and plans the new store.

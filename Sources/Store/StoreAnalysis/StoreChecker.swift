@@ -64,6 +64,8 @@ public struct StoreChecker {
             try checkOSDMaps()
             try checkLogSummaries()
             try checkAuth()
+            checkReferences()
+
             tryStart()
         } catch let error as StoreError where error.kind == .corruption {
             list.add(.error, "database", "\(error.description); \(Self.unreadable)", fix: .salvage)

@@ -141,6 +141,19 @@ import Testing
         #expect(Deployment.member(ofDirectory: path) == "a")
     }
 
+    @Test(.enabled(if: geteuid() == 0, "only root can change owners"))
+    mutating func `A store on a newly mounted disk gets the owner of the directories above it`() throws {
+        let (source, base) = (try addStore("copy"), "\(host.path)/var/lib/ceph")
+        try FileManager.default.createDirectory(atPath: "\(base)/mon", withIntermediateDirectories: true)
+        try #require(chown(base, 167, 167) == 0)
+        settings.dataDirectory = "\(base)/mon/ceph-a"
+        let recovery = try makeRecovery()
+        try recovery.collect(from: [source], hosts: [])
+        _ = try recovery.apply(recovery.makePlan())
+        var status = stat()
+        #expect(stat("\(base)/mon/ceph-a/store.db", &status) == 0 && status.st_uid == 167)
+    }
+
     @Test mutating func `A data directory that is a link to a new disk stays in place`() throws {
         let (source, disk, link) = (try addStore("copy"), "\(host.path)/disk", "\(host.path)/ceph-a")
         try FileManager.default.createDirectory(atPath: disk, withIntermediateDirectories: true)

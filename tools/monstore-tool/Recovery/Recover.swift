@@ -148,10 +148,7 @@ struct Recover: ParsableCommand {
     }
 
     private func showNextSteps(_ plan: Recovery.Plan) {
-        var steps = plan.monitor.steps
-        if !plan.contents.rescue.losses.isEmpty {
-            steps.append("work through the list 'missing or changed' above")
-        }
+        var steps = plan.monitor.steps + ["work through the list 'missing or changed' above"]
         steps +=
             plan.contents.rescue.suspendedStretchMode?.steps ?? [
                 "add monitors until there are three, each with an empty data directory"

@@ -8,9 +8,8 @@ extension RescuePlan {
         try writeWarnings(to: &output)
         try output.line("found:")
         try output.table(rescue.findings.map { ["  \($0.part)", $0.extent, $0.source] })
-        let losses = rescue.losses
-        try output.line(losses.isEmpty ? "missing: nothing" : "missing or changed:")
-        for loss in losses {
+        try output.line("missing or changed:")
+        for loss in rescue.losses {
             try output.line("  - \(loss.what): \(loss.meaning)")
             for command in loss.commands { try output.line("      \(command)") }
         }

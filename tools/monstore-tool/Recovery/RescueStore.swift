@@ -116,16 +116,17 @@ struct RescueStore: ParsableCommand {
         let map = rescue.monMap
         let own = Deployment.member(ofDirectory: target, in: map) ?? map.ranks.first ?? "NAME"
         try output.line("\nnext:")
-        var steps = (deployment ?? Deployment(dataDirectory: target)).rescueSteps(rescue, startOf: own)
+        let deployment = deployment ?? Deployment(dataDirectory: target)
+        var steps =
+            [deployment.chownCommand(for: target)].compactMap(\.self)
+            + deployment.rescueSteps(rescue, startOf: own)
         let others = map.ranks.filter { $0 != own }
         if !others.isEmpty {
             steps.insert(
                 "copy \(target) to the hosts of \(others.joined(separator: ", ")), before any monitor starts",
                 at: 0)
         }
-        if !rescue.losses.isEmpty {
-            steps.append("once `ceph -s` works, work through the list 'missing or changed' above")
-        }
+        steps.append("once `ceph -s` works, work through the list 'missing or changed' above")
         steps += rescue.suspendedStretchMode?.steps ?? []
         for (number, step) in steps.enumerated() { try output.line("  \(number + 1). \(step)") }
         try output.line(

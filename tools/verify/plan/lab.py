@@ -6,6 +6,8 @@ import select
 import shlex
 import shutil
 import subprocess
+import sys
+import tempfile
 import time
 import uuid
 from collections.abc import Callable
@@ -59,13 +61,73 @@ def wait(condition: Callable[[], bool], seconds: float) -> bool:
     return True
 
 
-class Lab:
-    def __init__(self, kind: str, root: str, monctl: str, directory: Path) -> None:
-        self.kind, self.root, self.program = kind, root, monctl
-        self.live, self.saved = directory / "live", directory / "saved"
+def isolate() -> tuple[str, Path]:
+    """Enters namespaces that no daemon, port or mount outlives. Returns the root of Ceph 20.2, and a new directory."""
+    root = subprocess.check_output([HERE.parents[1] / "dev/ceph-root", "tentacle"], text=True).strip()
+    if os.getpid() != 1:
+        os.execvp("unshare", ["unshare", "--mount", "--net", "--pid", "--kill-child", "--mount-proc", sys.executable, *sys.argv])
+    subprocess.run(["ip", "link", "set", "lo", "up"], check=True)
+    for path in ("/proc", "/dev", "/var/tmp"):
+        subprocess.run(["mount", "--rbind", path, root + path], check=True)
+    return root, Path(tempfile.mkdtemp(prefix="plan.", dir="/var/tmp"))
+
+
+class Daemons:
+    def __init__(self, root: str, monctl: str, directory: Path) -> None:
+        self.root, self.program, self.live = root, monctl, directory / "live"
         self.processes: dict[str, subprocess.Popen[bytes]] = {}
         self.live.mkdir()
         os.environ["CEPH_CONF"] = str(self.live / "ceph.conf")
+
+    def monctl(self, line: str, seconds: int = 30, text: str = "") -> subprocess.CompletedProcess[str]:
+        command = ["timeout", str(seconds), self.program, *shlex.split(line)]
+        return subprocess.run(command, input=text, capture_output=True, errors="replace", check=False)
+
+    def must(self, *lines: str) -> None:
+        for line in lines:
+            result = self.monctl(line, 90)
+            if result.returncode:
+                raise SystemExit(f"{line}: {result.stderr}")
+
+    def in_root(self, line: str) -> str:
+        result = subprocess.run(["chroot", self.root, *shlex.split(line)], check=False, capture_output=True, text=True, timeout=180)
+        if result.returncode:
+            raise SystemExit(f"{line[:60]}: {result.stderr}; see {self.live}")
+        return result.stdout
+
+    def start(self, name: str, *command: str) -> None:
+        kind, _, identity = name.partition(".")
+        pipe = subprocess.PIPE if command else subprocess.DEVNULL
+        with open(self.live / f"{name}.err", "wb") as errors:
+            words = ["chroot", self.root, *(command or (f"ceph-{kind}", "-f", "-i", identity))]
+            self.processes[name] = subprocess.Popen(words, stdin=pipe, stdout=pipe, stderr=errors, bufsize=0)
+
+    def create_monitors(self, options: str = "") -> None:
+        live, fsid, ports = self.live, uuid.uuid4(), {"a": 6700, "b": 6702, "c": 6704}
+        arguments = " ".join(f"--monitor {port}" for port in ports.values()) + f" --fsid {fsid} --directory {live}"
+        configuration = subprocess.check_output([HERE.parents[1] / "lib/ceph-conf", *arguments.split(), OPTIONS + options])
+        (live / "ceph.conf").write_bytes(configuration)
+        subprocess.check_output([HERE.parents[1] / "lib/make-monitors", live / "ceph.conf", self.root, "chroot", self.root, "ceph-mon"])
+        for name in ports:
+            self.start(f"mon.{name}")
+
+    def kill(self, *names: str) -> None:
+        for name in names:
+            self.processes[name].kill()
+            self.processes[name].wait()
+
+    def create_key(self, name: str) -> None:
+        (self.live / name).mkdir()
+        own = self.live / name / "keyring"
+        self.must(f"auth add {name} mon 'profile {name[:3]}' mgr 'allow *' osd 'allow *' mds 'allow *'", f"auth get {name} -o {own}")
+        with open(self.live / "keyring", "a") as keyring:
+            keyring.write(own.read_text())
+
+
+class Lab(Daemons):
+    def __init__(self, kind: str, root: str, monctl: str, directory: Path) -> None:
+        super().__init__(root, monctl, directory)
+        self.kind, self.saved = kind, directory / "saved"
         self.create_monitors()
         self.create_daemons()
         self.create_pools()
@@ -76,44 +138,12 @@ class Lab:
             process.wait(60)
         shutil.copytree(self.live, self.saved, ignore=shutil.ignore_patterns("*.asok"))
 
-    def monctl(self, line: str, seconds: int = 30, text: str = "") -> subprocess.CompletedProcess[str]:
-        command = ["timeout", str(seconds), self.program, *shlex.split(line)]
-        return subprocess.run(command, input=text, capture_output=True, text=True, check=False)
-
-    def must(self, *lines: str) -> None:
-        for line in lines:
-            result = self.monctl(line, 90)
-            if result.returncode:
-                raise SystemExit(f"{line}: {result.stderr}")
-
-    def in_root(self, line: str) -> None:
-        subprocess.run(["chroot", self.root, *shlex.split(line)], check=True, capture_output=True, timeout=120)
-
-    def start(self, name: str, *command: str) -> None:
-        kind, _, identity = name.partition(".")
-        pipe = subprocess.PIPE if command else subprocess.DEVNULL
-        with open(self.live / f"{name}.err", "wb") as errors:
-            words = ["chroot", self.root, *(command or (f"ceph-{kind}", "-f", "-i", identity))]
-            self.processes[name] = subprocess.Popen(words, stdin=pipe, stdout=pipe, stderr=errors, bufsize=0)
-
-    def create_monitors(self) -> None:
-        live, fsid, ports = self.live, uuid.uuid4(), {"a": 6700, "b": 6702, "c": 6704}
-        arguments = " ".join(f"--monitor {port}" for port in ports.values()) + f" --fsid {fsid} --directory {live}"
-        configuration = subprocess.check_output([HERE.parents[1] / "lib/ceph-conf", *arguments.split(), OPTIONS])
-        (live / "ceph.conf").write_bytes(configuration)
-        subprocess.check_output([HERE.parents[1] / "lib/make-monitors", live / "ceph.conf", self.root, "chroot", self.root, "ceph-mon"])
-        for name in ports:
-            self.start(f"mon.{name}")
-
     def save_keys(self) -> None:
         (self.live / "keyring").write_text(self.monctl("auth export").stdout)
 
     def create_daemons(self) -> None:
         for name in ("mgr.x", "osd.0", "osd.1", "osd.2", "osd.3", "mds.m", "mds.n"):
-            (self.live / name).mkdir()
-            self.must(f"auth add {name} mon 'profile {name[:3]}' mgr 'allow *' osd 'allow *' mds 'allow *'")
-            with open(self.live / "keyring", "a") as keyring:
-                keyring.write(self.monctl(f"auth get {name}").stdout)
+            self.create_key(name)
             if name.startswith("osd"):
                 osd, identity = int(name[4:]), uuid.uuid4()
                 self.must(f"osd new {identity}", f"osd crush add {osd} 1 root=default datacenter=dc{osd // 2} host=h{osd}")
@@ -136,9 +166,7 @@ class Lab:
         return bool(states) and states <= {"active", "clean", "undersized", "degraded", "remapped"}
 
     def reset(self) -> None:
-        for process in self.processes.values():
-            process.kill()
-            process.wait()
+        self.kill(*self.processes)
         shutil.rmtree(self.live)
         shutil.copytree(self.saved, self.live)
         for name in self.names:

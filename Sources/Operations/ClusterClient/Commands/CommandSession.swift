@@ -127,7 +127,9 @@ package struct CommandSession: Sendable {
             return "  \(daemon.name) at \(daemon.addresses) is still running the command, or is overloaded"
         case .connection, .monitor:
             let lines = await MonitorDiagnosis(configuration: configuration, group: group).lines()
-            return lines.map { "  \($0)" }.joined(separator: "\n")
+            return (lines + [configuration.missingKeyring].compactMap { $0.map { "\($0)" } }).map {
+                "  \($0)"
+            }.joined(separator: "\n")
         }
     }
 

@@ -51,6 +51,12 @@ package enum Deployment: String, CaseIterable, Sendable {
         }
     }
 
+    /// Returns the command that gives a new data directory to the monitor's user, if no directory above it shows that user.
+    package func chownCommand(for path: String) -> String? {
+        guard path.hasPrefix("/var/lib/ceph/"), NewDataDirectory.owner(for: path) == nil else { return nil }
+        return "chown -R \(self == .cephadm ? "167:167" : "ceph:ceph") \(Escape.shellWord(path))/"
+    }
+
     /// The command to run before encrypted OSDs are stopped. cephadm would close their disks, whose keys only the monitors
     /// have.
     var keepDisksOpenCommand: String {

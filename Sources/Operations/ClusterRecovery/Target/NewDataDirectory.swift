@@ -101,11 +101,15 @@ package struct NewDataDirectory {
         }
     }
 
-    /// Gives the new files to the user that the monitor runs as (`ceph`). That user owns the data directory or, if it is a
-    /// new file system, its parent.
+    /// The user that the monitor runs as (`ceph`). That user owns the data directory or, if a new file system is mounted there, a
+    /// directory above it. Nil if root owns all of them.
+    static func owner(for path: String) -> FileOwner? {
+        sequence(first: path) { FileSystem.parent(of: $0) }.prefix(3).lazy
+            .compactMap { try? FileStatus(of: $0).owner }.first { $0.user != 0 }
+    }
+
     private func adoptOwner(_ directory: String, for path: String) throws {
-        let owners = [path, FileSystem.parent(of: path)].compactMap { try? FileStatus(of: $0).owner }
-        guard FileOwner.ofProcess.user == 0, let owner = owners.first(where: { $0.user != 0 }) else { return }
+        guard FileOwner.ofProcess.user == 0, let owner = Self.owner(for: path) else { return }
         if let existing = FileSystem.resolved(path) {
             try translated { try FileSystem.setOwner(of: existing, to: owner) }
         }

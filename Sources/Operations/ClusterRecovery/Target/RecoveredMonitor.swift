@@ -23,17 +23,18 @@ package struct RecoveredMonitor {
         self.dataDirectory = dataDirectory
         probe = StartupProbe(from: rescue)
         name = Deployment.member(ofDirectory: dataDirectory, in: map) ?? map.ranks.first ?? "NAME"
-        steps = deployment.rescueSteps(rescue, startOf: name)
+        let chown = deployment.chownCommand(for: dataDirectory)
+        steps = [chown].compactMap(\.self) + deployment.rescueSteps(rescue, startOf: name)
         guard canStart else { return }
         let standard = deployment.startCommand(of: name, in: map)
-        startCommand = given ?? standard
+        startCommand = given ?? standard.map { (chown.map { "\($0); " } ?? "") + $0 }
         if startCommand == nil, deployment == .rook, Self.kubectlReaches(map.fsid) {
             let first = steps.prefix { !$0.hasSuffix("ceph -s") }
             startCommand = (["set -e"] + first).joined(separator: "\n")
             steps.removeFirst(first.count)
         }
         if let startCommand {
-            steps.removeAll { $0 == startCommand || $0 == standard || $0.hasSuffix("ceph -s") }
+            steps.removeAll { $0 == startCommand || $0 == standard || $0 == chown || $0.hasSuffix("ceph -s") }
         }
     }
 

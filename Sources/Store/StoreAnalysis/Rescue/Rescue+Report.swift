@@ -44,7 +44,7 @@ extension Rescue {
         lostMaps + unseenMaps + missingPGs + divergedMaps + lockedDisks + corruptConfiguration
             + corruptServices
             + missingConfiguration
-            + missingFilesystems + missingKeys + staleParts + missingRest
+            + filesystems.losses + missingKeys + differingKeys + staleParts + inconsistencies + missingRest
     }
 
     private var lostMaps: [RescueLoss] {
@@ -212,36 +212,11 @@ extension Rescue {
         ]
     }
 
-    /// Reports lost file systems. The pools' metadata names them, and Ceph can re-create each from its pools.
-    private var missingFilesystems: [RescueLoss] {
-        guard !has("mdsmap") else { return [] }
-        var pools: [String: (metadata: [String], data: [String])] = [:]
-        for (number, pool) in osdMap.pools {
-            let name = osdMap.poolNames[number] ?? "\(number)"
-            for (role, filesystem) in pool.applicationMetadata["cephfs"] ?? [:] {
-                if role == "metadata" { pools[filesystem, default: ([], [])].metadata.append(name) }
-                if role == "data" { pools[filesystem, default: ([], [])].data.append(name) }
-            }
-        }
-        return pools.sorted { $0.key < $1.key }.map { name, pools in
-            var commands: [String] = []
-            if let metadata = pools.metadata.first, let data = pools.data.first {
-                commands = [
-                    "ceph fs new \(name) \(metadata) \(data) --force --recover",
-                    "ceph fs set \(name) joinable true",
-                ]
-                commands += pools.data.dropFirst().flatMap {
-                    LostFilesystems.addition(of: $0, to: name, in: osdMap)
-                }
-                .map { "ceph " + $0.joined(separator: " ") }
-            }
-            return RescueLoss(
-                what: "the map of file system '\(name)'",
-                meaning:
-                    "all its files are still in its pools; these commands re-create it from them, with one active MDS"
-                    + (pools.data.count > 1
-                        ? " (the first data pool must be the one that it was created with)" : ""),
-                commands: commands)
+    private var inconsistencies: [RescueLoss] {
+        brokenReferences.map {
+            RescueLoss(
+                what: "\($0.location): \($0.sentence)",
+                meaning: "the sources disagree, or the cluster already had this fault")
         }
     }
 
@@ -287,28 +262,44 @@ extension Rescue {
                         "they are not in the newest auth database, or their capabilities are unknown. To add them, run "
                         + "ceph auth import"))
         }
-        if !authKeys.replaced.isEmpty {
-            losses.append(
-                RescueLoss(
-                    what: "the old keys of \(authKeys.replaced.map(\.description).joined(separator: ", "))",
-                    meaning: "their data directories have newer keys, which take precedence"))
-        }
         return losses
     }
 
-    /// Reports the parts that come from outdated stores.
-    private var staleParts: [RescueLoss] {
-        let stale = Set(services.map(\.source)).sorted().compactMap { name in
-            inputs.old.first { $0.name == name }.flatMap { isOld($0) ? $0 : nil }
+    private var differingKeys: [RescueLoss] {
+        func loss(_ what: String, _ names: [AuthEntityName], _ meaning: String) -> [RescueLoss] {
+            names.isEmpty
+                ? []
+                : [
+                    RescueLoss(
+                        what: "\(what) \(names.map(\.description).joined(separator: ", "))", meaning: meaning)
+                ]
         }
-        return stale.map { source in
-            let map = OSDMapSource.newestMap(in: source)
+        return loss(
+            "the old keys of", authKeys.replaced, "their keyrings have newer keys, which take precedence")
+            + loss(
+                "other keys of", authKeys.disputed,
+                "some of their keyrings differ from the new store, and will not work. To use one of those, run "
+                    + "`ceph -n mon. -k DATA_DIRECTORY/keyring auth import -i KEYRING`")
+    }
+
+    /// Most changes leave no trace on OSDs, so no source can prove that it has the last commit.
+    private var staleParts: [RescueLoss] {
+        inputs.old.filter { source in
+            source === authKeys.source || services.contains { $0.source == source.name }
+        }.map { source in
+            let time = StoreProfile(source).lastChange.map { "\($0.toTheSecond) UTC" } ?? "its last commit"
+            let parts = findings.dropFirst().filter {
+                $0.source == source.name || $0.source.hasPrefix(source.name + ", ")
+            }.map(\.part)
+            let hasFilesystems = !filesystems.map.filesystems.isEmpty && parts.contains("file systems")
             return RescueLoss(
-                what:
-                    "changes after \(map?.modified.toTheSecond ?? "its last map") to the state taken from \(source.name)",
-                meaning:
-                    "OSDs have seen \(UInt64(osdMap.epoch) - UInt64(map?.epoch ?? 0)) newer maps than that store: check "
-                    + "auth keys, configuration and file systems for later changes")
+                what: "changes after \(time) to the state taken from \(source.name)",
+                meaning: (isOld(source)
+                    ? "OSDs have seen newer maps than that store, so" : "if monitors ran after that time,")
+                    + " check \(parts.joined(separator: ", "))"
+                    + (hasFilesystems
+                        ? ". If max_mds has changed since, start no MDS, and follow Ceph's 'CephFS disaster recovery'"
+                        : ""))
         }
     }
 

@@ -29,6 +29,7 @@ public struct Rescue {
     let osdMaps: OSDMapSource
     public internal(set) var authKeys: RescuedAuth
     public let services: [RescuedService]
+    let filesystems: RescuedFilesystems
     public private(set) var monMap: MonMap
     /// Whether a monitor has an address that the cluster's daemons do not know.
     public let hasNewAddress: Bool
@@ -64,6 +65,10 @@ public struct Rescue {
         let collected = inputs.maps.compactMap { RescuedAuth.newest(in: $0).map { KeyRing($0.state.keys) } }
         authKeys = RescuedAuth(old, collected + inputs.keyrings, osds: osds)
         services = RescuedService.kinds.compactMap { RescuedService($0, in: old) }
+        let mds = services.first { $0.kind.service == "mdsmap" }
+        filesystems = RescuedFilesystems(
+            mds?.newest(in: old) ?? FSMap(),
+            known: mds?.store(in: old).flatMap(OSDMapSource.newestMap) ?? OSDMap(), osdMaps)
         monMapSource = old.filter { $0.intactVersions(of: "monmap") != nil }
             .max { ($0.versions(of: "monmap").first ?? 0) < ($1.versions(of: "monmap").first ?? 0) }
         let known = Self.knownMembers(monMapSource)
@@ -130,8 +135,8 @@ public struct Rescue {
         try osdMaps.write(apply: apply)
         try apply(authKeys.transaction(level: level))
         for service in services {
-            guard let source = source(service.source) else { continue }
-            try service.write(from: source, isOld: isOld(source), level: level, apply: apply)
+            guard let source = service.store(in: inputs.old) else { continue }
+            try service.write(from: source, fsMap: filesystems.map, level: level, apply: apply)
         }
         if !services.contains(where: { $0.kind.service == "mgr" }) {
             // Ceph's rebuild leaves first_committed out, which `check` reports as an error.
@@ -150,7 +155,16 @@ public struct Rescue {
         try apply(paxos)
     }
 
-    private func source(_ name: String) -> StoreSource? { inputs.old.first { $0.name == name } }
+    /// The references that are broken in the new store.
+    var brokenReferences: [Finding] {
+        func newest<Map: CephCodable>(_ service: String) -> Map? {
+            services.first { $0.kind.service == service }?.newest(in: inputs.old)
+        }
+        return ServiceReferences(
+            monMap: monMap, osdMap: osdMap, fsMap: filesystems.map, mgrMap: newest("mgr") ?? MgrMap(),
+            gateways: newest("nvmeofgw") ?? NVMeofMap(), keys: authKeys.state.keys.secrets
+        ).findings
+    }
 
     /// Whether OSDs have seen newer maps than a store has.
     func isOld(_ source: StoreSource) -> Bool {
@@ -170,6 +184,10 @@ public struct Rescue {
         if source.map(isOld) ?? true {
             // A pool that exists is never created again: that could add empty copies of PGs that have data.
             creating.lastScanEpoch = osdMap.epoch
+            func isCreated(_ pool: Int64) -> Bool { osdMap.pools[pool]?.flags.contains(.creating) != true }
+            creating.pgs.removeAll { isCreated($0.key.pool) }
+            creating.queue.removeAll { isCreated($0.key) }
+
             for (pool, _) in osdMap.pools { creating.createdPools.insert(pool) }
         }
         var transaction = StoreTransaction()

@@ -14,6 +14,8 @@ public struct RescuedAuth {
     public private(set) var added: [AuthEntityName] = []
     /// Entities whose own keyring has a different key from the old auth database.
     public private(set) var replaced: [AuthEntityName] = []
+    /// Entities with a keyring whose key is not used, because nothing shows it to be the current one.
+    private(set) var disputed: [AuthEntityName] = []
     /// Entities that are in keyrings, but not in the newest auth database. They may have been removed on purpose.
     public private(set) var leftOut: [AuthEntityName] = []
     /// Entities from keyrings without capabilities, which were given the defaults for their type.
@@ -28,24 +30,34 @@ public struct RescuedAuth {
         }
         let best = lists.max { $0.2 < $1.2 }
         (source, state, version) = (best?.0, best?.1 ?? AuthFull(), best?.2 ?? 0)
+        var found: CephMap<AuthEntityName, [EntityAuth]> = [:]
         for ring in rings {
-            for (name, auth) in ring.keys where name.description != "mon." { add(name, auth, osds) }
+            for (name, auth) in ring.keys where name.description != "mon." {
+                found[name, default: []].append(auth)
+            }
+        }
+        for (name, copies) in found {
+            for auth in copies where !state.keys.secrets.contains(name) { add(name, auth, osds) }
+            compare(name, with: copies.map(\.key))
         }
         // Global ids issued since that store are still in use. An OSD would mistake the requests of a second
         // client with the same id for retries by the first.
         state.maxGlobalID = max(state.maxGlobalID, AuthFull.firstGlobalID) &+ 100_000_000
     }
 
+    private mutating func compare(_ name: AuthEntityName, with keys: [CryptoKey]) {
+        guard let known = state.keys.secrets[name]?.key,
+            let other = keys.first(where: { $0.secret != known.secret })
+        else { return }
+        // A daemon authenticates with the key in its data directory, but a client's older key may have been revoked.
+        guard keys.allSatisfy({ $0.secret == other.secret }),
+            Self.isDaemon(name) || other.created > known.created
+        else { return disputed.append(name) }
+        state.keys.secrets[name]?.key = other
+        replaced.append(name)
+    }
+
     private mutating func add(_ name: AuthEntityName, _ found: EntityAuth, _ osds: Set<Int32>) {
-        if let known = state.keys.secrets[name] {
-            guard known.key.secret != found.key.secret, source != nil, Self.isDaemon(name) else { return }
-            // The daemon authenticates with the key in its own data directory.
-            var auth = known
-            auth.key = found.key
-            state.keys.secrets[name] = auth
-            if !added.contains(name), !replaced.contains(name) { replaced.append(name) }
-            return
-        }
         // An admin key is always needed, and the existing one is better than a new one.
         let isNeeded =
             name.type == .osd && Int32(name.id).map(osds.contains) == true || name == Self.administrator

@@ -68,17 +68,23 @@ public struct RescuedService: Sendable {
             .filter { $0 <= range.upperBound && source.isIntact("logm", "full_\($0)") }.max()
     }
 
+    func store(in sources: [StoreSource]) -> StoreSource? { sources.first { $0.name == source } }
+
+    /// The newest map of a service that stores full maps.
+    func newest<Map: CephCodable>(in sources: [StoreSource]) -> Map? {
+        store(in: sources)?.record(kind.service, "\(version)", as: Map.self)
+    }
+
     /// Copies all intact values.
-    /// - Parameter isOld: whether the cluster kept running after this store. Its daemons then know newer
-    ///   versions and would ignore lower ones, so the new versions start far above.
+    /// - Parameter fsMap: replaces the store's FSMap.
     func write(
-        from source: StoreSource, isOld: Bool, level: CephRelease, apply: (StoreTransaction) throws -> Void
+        from source: StoreSource, fsMap: FSMap, level: CephRelease, apply: (StoreTransaction) throws -> Void
     ) throws {
         for prefix in kind.others { try Self.copy(prefix, from: source, apply: apply) { _ in true } }
         switch kind.service {
         case "health": try Self.copy("health", from: source, apply: apply) { _ in true }
-        case "mgr" where isOld, "mdsmap" where isOld:
-            try apply(raised(source, level))
+        case "mgr", "mdsmap":
+            try apply(raised(source, fsMap, level))
         case "logm":
             guard let range = Self.logRange(in: source), let latest = Self.latestSummary(range, source) else {
                 return
@@ -104,14 +110,15 @@ public struct RescuedService: Sendable {
         }
     }
 
-    /// Copies only the newest map, with a version that no daemon has seen.
-    private func raised(_ source: StoreSource, _ level: CephRelease) -> StoreTransaction {
+    /// Copies only the newest map, with a far higher version. Daemons may have seen later maps, and would ignore lower ones.
+    private func raised(_ source: StoreSource, _ fsMap: FSMap, _ level: CephRelease) -> StoreTransaction {
         let next = version &+ 100_000
         var transaction = StoreTransaction()
         if kind.service == "mgr", var map = source.record("mgr", "\(version)", as: MgrMap.self) {
             map.epoch = UInt32(clamping: next)
             transaction.put("mgr", next, map.encoded(level: level))
-        } else if var map = source.record("mdsmap", "\(version)", as: FSMap.self) {
+        } else if kind.service == "mdsmap" {
+            var map = fsMap
             map.epoch = UInt32(clamping: next)
             for (id, var filesystem) in map.filesystems {
                 filesystem.mdsMap.epoch = map.epoch

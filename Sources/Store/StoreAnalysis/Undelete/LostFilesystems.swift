@@ -43,6 +43,20 @@ enum LostFilesystems {
         return restorables
     }
 
+    /// The command that creates a file system on pools that already have its files.
+    static func creation(of name: String, metadata: String, data: String, fscid: Int32? = nil) -> [String] {
+        ["fs", "new", name, metadata, data] + (fscid.map { ["--fscid", "\($0)"] } ?? []) + [
+            "--force", "--recover",
+        ]
+    }
+
+    /// The warning for a file system whose map may have too few ranks. Object 201.00000000 heads the journal of rank 1.
+    static func rankWarning(_ name: String, metadata: String) -> String {
+        "WARNING: if it had more than one active MDS, rank 0 alone crashes or loses files. If `rados -p \(Escape.shellWord(metadata)) stat 201.00000000` finds "
+            + "a journal of rank 1, do not make it joinable: follow Ceph's 'CephFS disaster recovery', and first export the journal of each rank with "
+            + "`cephfs-journal-tool --rank=\(name):N journal export FILE`"
+    }
+
     /// A former data pool keeps its tag, and monitors refuse to add a pool that has one.
     static func addition(of pool: String, to filesystem: String, in map: OSDMap) -> [[String]] {
         let isTagged =
@@ -87,11 +101,8 @@ enum LostFilesystems {
             )
         } else if map.ranks.count > 1 {
             script.remark(
-                """
-                It had \(map.ranks.count) active MDS daemons. Ceph knows no way to bring such a file system back without a loss:
-                these commands find what rank 0 had. Read 'CephFS disaster recovery' first, and copy the journals of all ranks:
-                cephfs-journal-tool --rank=\(map.fsName):N journal export FILE
-                """)
+                "It had \(map.ranks.count) active MDS daemons. "
+                    + rankWarning(map.fsName, metadata: name(map.metadataPool)))
         }
         if lost.isEmpty { create(filesystem, old, newPools, name, &script) }
         return RestorableItem(
@@ -108,8 +119,9 @@ enum LostFilesystems {
         let map = filesystem.mdsMap
         script.remark("The files are still in their pools, and the MDS daemons find them there.")
         script.ceph(
-            "fs", "new", map.fsName, name(map.metadataPool), map.dataPools.first.map(name) ?? "", "--fscid",
-            "\(filesystem.fscid)", "--force", "--recover")
+            creation(
+                of: map.fsName, metadata: name(map.metadataPool), data: map.dataPools.first.map(name) ?? "",
+                fscid: filesystem.fscid))
         for pool in map.dataPools.dropFirst() {
             for words in addition(of: name(pool), to: map.fsName, in: pools) { script.ceph(words) }
         }

@@ -97,7 +97,7 @@ public struct RestoreScript: Hashable, Sendable {
         return text
     }
 
-    private static func command(_ words: [String], input: String? = nil) -> String {
+    static func command(_ words: [String], input: String? = nil) -> String {
         let options = input.map { ["-i", $0] } ?? []
         func line(_ words: [String]) -> String { words.map(Escape.shellWord).joined(separator: " ") }
         guard words.contains(where: { $0.hasPrefix("-") && !$0.hasPrefix("--") && Double($0) == nil }) else {
