@@ -168,6 +168,7 @@ let package = Package(
             name: "ClusterClient",
             dependencies: [
                 "CephAuth", "CephCommands", "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive",
+                "ClusterRecovery", "Consensus", "DatabaseReader",
                 "Messenger", "MonitorStore", "StoreAnalysis", "SystemSupport", nio, nioPosix, system,
             ], path: "Sources/Operations/ClusterClient"),
         .target(
@@ -383,7 +384,7 @@ let package = Package(
             path: "Tests/Unit/ClusterPlanTests"),
         .testTarget(
             name: "ClusterClientTests",
-            dependencies: ["CephEncoding", "CephTypes", "ClusterClient", "CephCommands"],
+            dependencies: ["CephEncoding", "CephTypes", "ClusterClient", "CephCommands", "Messenger"],
             path: "Tests/Unit/ClusterClientTests"),
         .testTarget(
             name: "DocumentationTests",

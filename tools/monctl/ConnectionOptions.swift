@@ -48,15 +48,8 @@ struct ConnectionOptions: ParsableArguments {
 
     private var defaultPath: String { "/etc/ceph/\(cluster).conf" }
 
-    /// Reads `ceph.conf` and the keyring.
-    /// - Parameter entity: overrides `--name`.
-    func clientConfiguration(as entity: String? = nil) throws -> MonClientConfiguration {
-        let path = configurationPath
-        guard path != nil || monHost != nil else {
-            throw ValidationError(
-                "cannot find the monitors: \(defaultPath) does not exist; pass a configuration file with -c, or a monitor "
-                    + "address with -m and a keyring with -k")
-        }
+    /// The options that take precedence over `ceph.conf`.
+    var overrides: [(name: String, value: String)] {
         var overrides = setOption.map { setting -> (name: String, value: String) in
             let pair = setting.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
             return (String(pair[0]), String(pair.last ?? ""))
@@ -67,6 +60,18 @@ struct ConnectionOptions: ParsableArguments {
             overrides.append(("keyring", files.joined(separator: ",")))
         }
         if let monHost { overrides.append(("mon_host", monHost)) }
+        return overrides
+    }
+
+    /// Reads `ceph.conf` and the keyring.
+    /// - Parameter entity: overrides `--name`.
+    func clientConfiguration(as entity: String? = nil) throws -> MonClientConfiguration {
+        let path = configurationPath
+        guard path != nil || monHost != nil else {
+            throw ValidationError(
+                "cannot find the monitors: \(defaultPath) does not exist; pass a configuration file with -c, or a monitor "
+                    + "address with -m and a keyring with -k")
+        }
         var configuration = try MonClientConfiguration(
             file: path, name: entity ?? name, cluster: cluster, overrides: overrides)
         for warning in configuration.warnings { Terminal.note(warning) }

@@ -16,6 +16,7 @@ struct Monctl: AsyncParsableCommand {
             COMMAND is any monitor or manager command, or one of the subcommands below. Options may come before or \
             after it. Works with swift-ceph-mon and with ceph-mon.
 
+              monctl doctor
               monctl status
               monctl health detail
               monctl osd tree -f json
@@ -33,7 +34,7 @@ struct Monctl: AsyncParsableCommand {
             """,
         version: "monctl \(MonitorVersion.own), for monitors of \(MonitorVersion.pretty) and others",
         subcommands: [
-            CephCommand.self, Plan.self, Tell.self, DaemonCommand.self, Backup.self, Follow.self,
+            CephCommand.self, Doctor.self, Plan.self, Tell.self, DaemonCommand.self, Backup.self, Follow.self,
             MoveMonitors.self,
             Help.self,
         ],

@@ -176,6 +176,8 @@ final class ConnectionHandler: ChannelInboundHandler {
     private func handle(_ event: WireEvent) throws(WireError) {
         switch event {
         case .hello(let type, let ownAddress):
+            // A client that is dropped after its authentication comes back with an id but no ticket, and gets a permission error.
+            if isServer, type != .mon, messenger.sockets.isFull { throw limitError }
             if !isServer { messenger.learn(ownAddress) }
             connection.recordPeer(type: type, policy: messenger.policies[type], over: id)
         case .authenticate(let request): authenticate(request)

@@ -140,7 +140,9 @@ package final class QuorumMember {
     package func tick() {
         timeCheck.tick()
         sync.serving.trim(at: environment.monotonicTime)
+        sync.tick()
         repair.tick()
+
     }
 
     /// Shuts down, and tells the other monitors that they need not wait for this monitor's lease.

@@ -24,6 +24,8 @@ public final class Monitor {
     /// The monotonic time at which this monitor was created.
     let began: Duration
     private let initialMonMap: MonMap
+    /// The number of peers at which the messenger refuses clients.
+    package var sessionLimit = Int.max
     /// The quorum that an offline monitor reports in place of its own.
     var recordedQuorum: RecordedQuorum?
 

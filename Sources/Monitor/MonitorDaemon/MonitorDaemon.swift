@@ -166,6 +166,7 @@ public final class MonitorDaemon: @unchecked Sendable {
         let monitor = Monitor(
             name: configuration.id, monmap: monmap, environment: environment,
             options: configuration.options)
+        monitor.sessionLimit = descriptors.sockets.peers
         monitor.installedVersion = DeclinedRelease(configuration: configuration).versionToFollow(from: monmap)
         environment.transactionDump = openTransactionDump()
         let auth = monitor.service(AuthService.self)
@@ -320,8 +321,7 @@ public final class MonitorDaemon: @unchecked Sendable {
         case .addressInUse:
             "; this monitor may already be running ('ss -ltnp' shows the process that uses the address)"
         case .addressNotAvailable:
-            "; no interface of this host has the address. If it is translated (NAT), give the local address "
-                + "with --public-bind-addr"
+            "; no interface of this host has the address: \(QuorumFault.addressLost.advice)"
         default: ""
         }
     }

@@ -70,10 +70,26 @@ package struct ClusterOverview {
                         $0.string("code", code)
                         $0.stream("severity", check.severity)
                         $0.string("summary", check.summary)
+                        if let subject = Self.subject(of: check, code) { $0.string("subject", subject) }
                     }
                 }
             }
         }
+    }
+
+    /// The first monitor, OSD, pool or PG that a check names, quoted for a shell. The other details may name clients.
+    private static func subject(of check: HealthCheck, _ code: String) -> String? {
+        let line = check.detail.first ?? ""
+        let words = line.split(separator: " ")
+        let name: Substring? =
+            switch code {
+            case "MON_DOWN", "MON_DISK_BIG", "MON_CLOCK_SKEW", "OSD_DOWN": words.first?.dropFirst(4)
+            case "PG_DAMAGED", "OBJECT_UNFOUND": words.dropFirst().first
+            case "POOL_APP_NOT_ENABLED", "POOL_FULL":
+                line.lastIndex(of: "'").map { line[..<$0].drop { $0 != "'" }.dropFirst() }
+            default: nil
+            }
+        return name.map { Escape.shellWord(String($0)) }
     }
 
     private func dumpMonitors(to page: inout CephFormatter) {
@@ -94,6 +110,8 @@ package struct ClusterOverview {
                         fields.string("absence", answer.text)
                         fields.bool("silent", answer.isNone)
                         fields.bool("hasQuorum", answer == .inQuorum)
+                    } else if let fault = monitor.fault(of: name) {
+                        fields.string("absence", "\(fault.text): \(fault.advice)")
                     } else if let reachability = absences[name] {
                         fields.string("absence", reachability.absence(seenFromQuorum: monitor.isInQuorum))
                         fields.bool("silent", reachability != .connected)

@@ -37,6 +37,7 @@ struct ArchivePagesTests {
 
     @Test func `Every command of the archive and recovery pages runs as printed`() throws {
         try host.wait(for: "monctl osd dump | grep '^osd.0 up'")
+        try host.run("monctl doctor", prints: "mon.a")
         try host.run("ceph auth get mon.", prints: "[mon.]")
         try host.run("(umask 077; ceph auth get mon. -o")
         try encryptArchives()

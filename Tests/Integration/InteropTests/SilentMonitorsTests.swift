@@ -37,7 +37,7 @@ import Testing
         for address in addresses {
             #expect(
                 lines.filter { $0.contains("\(address)/") } == [
-                    "  v2:\(address)/0: accepts connections, but is out of quorum or overloaded"
+                    "  v2:\(address)/0: accepts connections; its state is unknown"
                 ])
         }
     }
@@ -56,6 +56,6 @@ import Testing
         for address in silent {
             #expect(result.errorText.contains("\(address)/0: accepts connections"), "\(result.errorText)")
         }
-        #expect(result.errorText.contains("\(stopped)/0: connection refused"), "\(result.errorText)")
+        #expect(result.errorText.contains("\(stopped)/0: is not running"), "\(result.errorText)")
     }
 }

@@ -28,7 +28,9 @@ final class RunbookTests {
         let report = try cluster.plan(
             "osd pool set copies size 1 --yes-i-really-mean-it", "osd pool set copies size 3")
         #expect(report.risks.first { $0.code == "POOL_SIZE_REDUCED" }?.onlyAfter == "line 1")
-        #expect(report.items(of: "PG_INACTIVE").count == 16)
+        #expect(
+            report.items(of: "PG_INACTIVE").count == 16
+                && report.headline.hasSuffix("wait for the new copies."))
     }
 
     @Test func `a restarted host counts as a copy only after a wait that can end`() throws {
@@ -60,8 +62,9 @@ final class RunbookTests {
         #expect(try !cluster.plan(loop).notJudged.isEmpty)
     }
 
-    @Test func `an outage that depends on clients names its condition, and fails the gate`() throws {
-        let report = try cluster.plan(arguments: "osd pool rename copies other --gate outage")
+    @Test(arguments: ["osd pool rename copies other", "osd down 0 1 2 3"])
+    func `an outage that is not certain names its condition, and fails the gate`(command: String) throws {
+        let report = try cluster.plan(arguments: "\(command) --gate outage")
         #expect(report.headline.hasPrefix("I/O may stop, if") && report.exitStatus == 2)
     }
 
@@ -76,6 +79,20 @@ final class RunbookTests {
     @Test func `the changes omit fields that repeat others or mean nothing`() throws {
         let text = try cluster.plan("osd set noin", "osd create").rendered(as: .html)
         #expect(!text.contains("flags_num") && !text.contains("address family"))
+    }
+
+    @Test func `the balancer is harmless, and a program with a module's name is not refused`() throws {
+        var source = try cluster.source()
+        source.commands = CommandLineMatcher(
+            ["balancer on", "rbd task list"].map {
+                CommandDescription(
+                    signature: $0, help: "", module: "mgr", requiredPermissions: "rw", flags: .manager)
+            })
+        let commands = try PlanScript.commands(in: Array("ceph balancer on\nrbd pool init p".utf8))
+        #expect(
+            try Planner.plan(PlanRequest(commands: commands), on: source).verdicts == [
+                .skipped, .unsupported,
+            ])
     }
 
     @Test func `new OSDs boot and receive PGs`() throws {

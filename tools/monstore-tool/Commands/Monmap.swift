@@ -222,6 +222,7 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
         let others = new.ranks.filter { $0 != member && old.contains($0) }
         var steps = (deployment ?? Deployment(dataDirectory: dataDirectory))
             .steps(startOf: member ?? "NAME", new, isMoved: isMoved)
+        if isMoved { steps += try networkSteps(SnapshotStore(path: directory.database)) }
         if !others.isEmpty {
             steps.insert(
                 "with all monitors stopped, make the same change in the stores of "
@@ -245,6 +246,19 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
         }
         if deployment == nil {
             Terminal.print("(for other deployments, pass --for cephadm, rook, proxmox or microceph)")
+        }
+    }
+
+    /// No OSD starts on a host that has no address in these networks.
+    private func networkSteps(_ store: SnapshotStore) throws -> [String] {
+        try store.keys(of: StoredValues.userPrefix).filter { $0.hasPrefix(ConfigMap.keyPrefix) }.compactMap {
+            key in
+            let (who, name) = ConfigMap.parseKey(String(key.dropFirst(ConfigMap.keyPrefix.count)))
+            guard ["public_network", "cluster_network"].contains(name),
+                let value = try store.value(of: StoreKey(StoredValues.userPrefix, key))
+            else { return nil }
+            return
+                "\(name) is still \(value.cephText); if that has changed, OSDs start only after: ceph config set \(Escape.shellWord(who)) \(name) SUBNET"
         }
     }
 

@@ -25,11 +25,15 @@ extension ConnectionHandler {
         }
     }
 
+    var limitError: WireError {
+        WireError("the limit of \(messenger.sockets.limits.peers) connections is reached")
+    }
+
     /// Marks the peer as authenticated, or closes the socket if the peer limit is reached.
     func markAuthenticated() {
         guard !isAuthenticated, !isDetached else { return }
         guard messenger.sockets.markAuthenticated(id, isMonitor: wire.peerType == .mon) else {
-            return fail(WireError("the limit of \(messenger.sockets.limits.peers) connections is reached"))
+            return fail(limitError)
         }
         isAuthenticated = true
         mustMove = messenger.unauthenticatedGroup != nil

@@ -83,6 +83,8 @@ final class SocketBudget: Sendable {
         }
     }
 
+    var isFull: Bool { state.withLockedValue { $0.peers.count >= limits.peers } }
+
     func leave(_ id: UInt64) {
         let gone = state.withLockedValue { state in
             state.peers.remove(id)

@@ -17,14 +17,7 @@ public struct MonitorPing: Sendable {
     ) async -> String? {
         let loop = group.next()
         let answer = loop.makePromise(of: String?.self)
-        let auth = KeyringAuthClient(
-            name: configuration.name, keyring: configuration.keyring, policy: configuration.policy,
-            now: { Messenger.now() })
-        var settings = MessengerConfiguration(
-            name: EntityName(configuration.name.type, -1), nonce: .random(in: 1...UInt32.max),
-            policies: .client, authClient: auth)
-        settings.authPolicy = configuration.policy
-        let messenger = Messenger(group: loop, configuration: settings, dispatcher: Listener(answer: answer))
+        let messenger = makeMessenger(on: loop, dispatcher: Listener(answer: answer))
         let connection = messenger.connect(to: monitor, type: .mon)
         connection.send(MessageEnvelope(MPing()))
         let timer = loop.scheduleTask(in: timeout) { answer.succeed(nil) }
@@ -32,6 +25,17 @@ public struct MonitorPing: Sendable {
         timer.cancel()
         await messenger.shutdown()
         return text
+    }
+
+    package func makeMessenger(on loop: any EventLoop, dispatcher: any Dispatcher) -> Messenger {
+        let auth = KeyringAuthClient(
+            name: configuration.name, keyring: configuration.keyring, policy: configuration.policy,
+            now: { Messenger.now() })
+        var settings = MessengerConfiguration(
+            name: EntityName(configuration.name.type, -1), nonce: .random(in: 1...UInt32.max),
+            policies: .client, authClient: auth)
+        settings.authPolicy = configuration.policy
+        return Messenger(group: loop, configuration: settings, dispatcher: dispatcher)
     }
 
     private struct Listener: Dispatcher {

@@ -14,14 +14,22 @@ public enum ProbeResult: Hashable, Sendable {
     case noQuorum
     case inQuorum
 
+    var fault: QuorumFault? {
+        switch self {
+        case .wrongKey: .wrongKey
+        case .otherCluster: .otherCluster
+        default: nil
+        }
+    }
+
     /// A description with advice, to be printed after `mon.b at 10.0.0.2:3300`.
     public var text: String {
         switch self {
         case .unreachable(let reason):
             "cannot be reached: \(reason). Check that it is running at that address"
-        case .wrongKey:
-            "has a different mon. key: give both monitors the same keyring in their data directories"
-        case .otherCluster(let fsid): "belongs to another cluster, \(fsid): compare fsid and mon_host"
+        case .wrongKey: "\(QuorumFault.wrongKey.text): \(QuorumFault.wrongKey.advice)"
+        case .otherCluster(let fsid):
+            "\(QuorumFault.otherCluster.text), \(fsid): \(QuorumFault.otherCluster.advice)"
         case .requiresRelease(let release): "requires release \(release) or newer: upgrade this monitor"
         case .noQuorum: "is running, and has no quorum either"
         case .inQuorum: "is in a quorum"
@@ -31,6 +39,18 @@ public enum ProbeResult: Hashable, Sendable {
 
 /// Explains why a monitor has no quorum.
 extension Prober {
+    /// The known reason why a running monitor, which may be this one, is out of the quorum.
+    package func fault(of name: String) -> QuorumFault? {
+        guard name != member.name else {
+            return member.slowDisk.isAway
+                ? .diskSlow
+                : member.state == .synchronizing ? .syncing : member.rebuild.map { _ in .storeCorrupt }
+        }
+        guard let rank = monmap.rank(of: name), !member.quorum.contains(rank) else { return nil }
+        if member.abstainingRanks.contains(rank) { return .diskSlow }
+        return member.sync.serving.serves(member.addressesByRank[rank]) ? .syncing : faults[name]
+    }
+
     /// An explanation for the operator of why there is no quorum; nil in a quorum.
     package var whyNoQuorum: String? {
         if member.slowDisk.isAway {

@@ -15,7 +15,10 @@ package final class Prober: MemberComponent {
     package private(set) var extraPeers: Set<EntityAddressVector> = []
     /// The results of probes since this monitor was last in a quorum.
     package private(set) var results: [EntityAddressVector: ProbeResult] = [:]
+    /// The fault that the latest contact with each member of the monmap has shown, also within a quorum.
+    private(set) var faults: [String: QuorumFault] = [:]
     private let timer: OneShotTimer
+
     /// When the log last said that there is no quorum.
     private var lastWarning: Duration?
 
@@ -126,7 +129,14 @@ package final class Prober: MemberComponent {
         outsideQuorum = []
     }
 
-    func quorumFormed() { (outsideQuorum, results) = ([], [:]) }
+    func quorumFormed() {
+        (outsideQuorum, results) = ([], [:])
+        for name in member.quorumNames { faults[name] = nil }
+    }
+
+    private func note(_ fault: QuorumFault?, at addresses: EntityAddressVector) {
+        if let name = member.rank(of: addresses).flatMap(monmap.name(ofRank:)) { faults[name] = fault }
+    }
 
     func addExtraPeer(_ addresses: EntityAddressVector) { extraPeers.insert(addresses) }
 
@@ -134,7 +144,9 @@ package final class Prober: MemberComponent {
 
     /// Records the result of an attempt to reach another monitor.
     package func record(_ result: ProbeResult, at addresses: EntityAddressVector) {
+        note(result.fault, at: addresses)
         guard !member.isInQuorum, member.state != .shutdown else { return }
+
         results[fullAddresses(addresses)] = result
     }
 
@@ -215,7 +227,9 @@ package final class Prober: MemberComponent {
             reply.paxosFirstVersion = paxos.firstCommitted
             reply.paxosLastVersion = paxos.lastCommitted
         }
+        note(reply.op == .missingFeatures ? .oldRelease : nil, at: session.addresses)
         member.push(reply, to: session)
+
         if member.rank(of: session) == nil { extraPeers.insert(session.addresses) }
     }
 

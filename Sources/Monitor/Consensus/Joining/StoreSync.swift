@@ -36,6 +36,7 @@ final class StoreSync {
     private var lastFinished: Duration?
     /// When the provider last sent something.
     private(set) var lastProgress = Duration.zero
+    private var progress = SyncProgress(source: "", began: .zero)
     /// When each provider last gave up a copy.
     private var refusals: [EntityAddressVector: Duration] = [:]
 
@@ -137,7 +138,12 @@ final class StoreSync {
         serving.removeAll()
         generation += 1
         (isFull, provider, cookie) = (full, peer, 0)
+        progress = SyncProgress(
+            source: member.rank(of: peer).flatMap(member.monmap.name(ofRank:)).map { "mon.\($0)" }
+                ?? "\(peer)", began: environment.monotonicTime)
+        if full { environment.log(0, .mon, "sync: copying the store of \(progress.source)") }
         attempts += 1
+
         if attempts > 1 { askForSlowerRounds() }
         resetTimer()
         let started = generation
@@ -200,6 +206,25 @@ final class StoreSync {
         member.notify(.storeSynced)
     }
 
+    // MARK: Progress
+
+    func tick() {
+        guard member.state == .synchronizing else { return }
+        environment.log(
+            0, .mon, "sync: " + progress.text(at: environment.monotonicTime, lastChunk: lastProgress))
+    }
+
+    /// Writes Ceph's `sync` section of `mon_status`.
+    func dump(to formatter: inout CephFormatter) {
+        guard member.state == .synchronizing, let provider else { return }
+        formatter.object("sync") {
+            $0.stream("sync_provider", provider)
+            $0.int("sync_cookie", cookie)
+            $0.int("sync_start_version", startVersion)
+            $0.string("progress", progress.text(at: environment.monotonicTime, lastChunk: lastProgress))
+        }
+    }
+
     // MARK: Messages
 
     func handle(_ message: MMonSync, _ session: MonitorPeer) {
@@ -233,6 +258,7 @@ final class StoreSync {
 
     private func take(_ message: MMonSync, isLast: Bool) {
         resetTimer()
+        progress.bytes += message.chunk.readableBytes
         // A chunk without a last key was filled by Paxos versions alone.
         if attempts > 1 || !isLast && message.lastKey.first.isEmpty { askForSlowerRounds() }
         do {

@@ -32,6 +32,8 @@ final class SyncProvider {
 
     private var environment: any ConsensusEnvironment { member.environment }
 
+    func serves(_ peer: EntityAddressVector) -> Bool { copies.values.contains { $0.peer == peer } }
+
     func removeAll() { copies = [:] }
 
     func sendCookie(_ message: MMonSync, _ session: MonitorPeer) {

@@ -78,12 +78,14 @@ extension Paxos {
                 message.pn = number
                 member.send(message, toRank: peer)
             }
+            // As in Ceph, the leader's own sync does not count against the peons.
+            timers.collect.start(after: member.tunables.acceptTimeout) { [self] in
+                counters.collectTimeouts += 1
+                environment.log(1, .paxos, "collect timeout, calling fresh election")
+                member.bootstrap()
+            }
         }
-        timers.collect.start(after: member.tunables.acceptTimeout) { [self] in
-            counters.collectTimeouts += 1
-            environment.log(1, .paxos, "collect timeout, calling fresh election")
-            member.bootstrap()
-        }
+
     }
 
     /// Replies to a leader's `collect` with this monitor's committed and accepted values (`handle_collect`).

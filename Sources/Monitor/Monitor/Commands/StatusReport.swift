@@ -105,7 +105,7 @@ struct StatusReport: MonitorComponent {
     }
 
     /// The body of `mon_status`, about this monitor alone.
-    func dumpStatus(to formatter: inout CephFormatter) {
+    func dumpStatus(to formatter: inout CephFormatter, isAuthenticated: Bool = true) {
         formatter.object("mon_status") { status in
             status.string("name", monitor.name)
             status.int("rank", monitor.rank)
@@ -122,6 +122,8 @@ struct StatusReport: MonitorComponent {
                 dumpQuorumFeatures(to: &$0)
             }
             dumpPeers(to: &status)
+            if isAuthenticated { monitor.member.dumpSync(to: &status) }
+
             status.dump("monmap", monmap)
             status.object("feature_map") { monitor.sessionTable.featureMap.dump(to: &$0) }
             status.bool("stretch_mode", monmap.stretchModeEnabled)
@@ -136,7 +138,17 @@ struct StatusReport: MonitorComponent {
             pong.object("health") {
                 monitor.service(HealthService.self).report.dump(to: &$0, withDetail: false)
             }
-            dumpStatus(to: &pong)
+            dumpStatus(to: &pong, isAuthenticated: request.session.isAuthenticated)
+            guard request.session.isAuthenticated else { return }
+            pong.object("diagnosis") {
+                monitor.member.dumpDiagnosis(to: &$0)
+                if let fault = monitor.fault(of: monitor.name)
+                    ?? (monitor.isAtSessionLimit ? .sessionLimit : nil)
+                {
+                    $0.string("fault", fault.rawValue)
+                }
+            }
+
         }
         monitor.reply(to: request, MPing(status: formatter.output.cephText))
     }

@@ -3,8 +3,36 @@ import CephTypes
 
 /// The health checks that need the state of consensus or of the sessions.
 extension Monitor {
+    /// Adds the known causes to the details of `MON_DOWN`.
+    package func checkAbsences(_ next: inout HealthCheckMap) {
+        for name in monmap.ranks {
+            guard let fault = fault(of: name),
+                let line = next.checks["MON_DOWN"]?.detail.firstIndex(where: {
+                    $0.hasPrefix("mon.\(name) (rank")
+                })
+            else { continue }
+            next.checks["MON_DOWN"]?.detail[line] += "; it seems that it \(fault.text): \(fault.advice)"
+        }
+        checkSlowDisks(&next)
+    }
+
+    /// The known reason why a running monitor is out of the quorum.
+    package func fault(of name: String) -> QuorumFault? { member.prober.fault(of: name) }
+
+    var isAtSessionLimit: Bool { sessions.count >= sessionLimit }
+
+    package func checkSessions(_ next: inout HealthCheckMap) {
+        checkFormerAddresses(&next)
+        guard isAtSessionLimit else { return }
+        next.add(
+            "MON_SESSION_LIMIT", .warning, "mon%plurals% %names% cannot accept more clients", count: 1,
+            detail: [
+                "mon.\(name) \(QuorumFault.sessionLimit.text), \(sessionLimit): \(QuorumFault.sessionLimit.advice)"
+            ])
+    }
+
     /// Names the monitors that have left the quorum because of their disks.
-    package func checkSlowDisks(_ next: inout HealthCheckMap) {
+    private func checkSlowDisks(_ next: inout HealthCheckMap) {
         let ranks = member.abstainingRanks.subtracting(quorum).sorted()
         let names = ranks.compactMap { monmap.name(ofRank: $0) }.map { "mon.\($0)" }
         guard !names.isEmpty else { return }
@@ -37,7 +65,7 @@ extension Monitor {
     }
 
     /// Warns of peers that still connect to this monitor's former addresses.
-    package func checkFormerAddresses(_ next: inout HealthCheckMap) {
+    private func checkFormerAddresses(_ next: inout HealthCheckMap) {
         let former = formerAddresses
         guard !former.all.isEmpty, !former.visitors.isEmpty else { return }
         let addresses = former.all.map(\.description).joined(separator: " or ")

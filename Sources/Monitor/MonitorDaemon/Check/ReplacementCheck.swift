@@ -47,10 +47,16 @@ struct ReplacementCheck {
                 "address", .passed,
                 try await Self.listen(at: steps.locate(monitor), steps, anyPort: isRunning))
         } catch { add("address", .failed, "\(error)") }
+        if case let fsid = configuration.options.fsid, !fsid.isZero, fsid != monitor.monmap.fsid {
+            add(
+                "cluster", .failed,
+                "the store \(QuorumFault.otherCluster.text), \(monitor.monmap.fsid), but the configuration has fsid \(fsid)"
+            )
+        }
         checkKey(of: monitor, keyring ?? configuration.monitorKeyring)
         checkOptions(monitor.options)
         checkWayBack(monitor, engine: directory.engine)
-        add("peers", .unchecked, "no other monitor was contacted; see 'ceph quorum_status'")
+        add("peers", .unchecked, "no other monitor was contacted; run 'monctl doctor'")
     }
 
     var hasPassed: Bool { !findings.contains { $0.verdict == .failed } }

@@ -125,13 +125,3 @@ final class GuardedStore: DatabaseStore, Sendable {
         func next() throws { try store.reading { try cursor.next() } }
     }
 }
-
-extension StoreError {
-    /// Whether a failed read means that data is gone. A bad sector or a missing table does; a lack of memory,
-    /// descriptors or permissions does not. The engines report `errno` only as text.
-    var meansLostData: Bool {
-        kind == .corruption
-            || kind == .inputOutput
-                && ["Input/output error", "No such file"].contains { description.contains($0) }
-    }
-}

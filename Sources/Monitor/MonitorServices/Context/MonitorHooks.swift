@@ -37,7 +37,7 @@ package protocol MonitorHooks: AnyObject {
     /// The pairs of ranks that cannot reach each other.
     func separatedPairs(without down: Set<Int32>) -> [(Int32, Int32)]
     func checkClocks(_ next: inout HealthCheckMap)
-    func checkSlowDisks(_ next: inout HealthCheckMap)
+    func checkAbsences(_ next: inout HealthCheckMap)
     func checkScrub(_ next: inout HealthCheckMap)
-    func checkFormerAddresses(_ next: inout HealthCheckMap)
+    func checkSessions(_ next: inout HealthCheckMap)
 }

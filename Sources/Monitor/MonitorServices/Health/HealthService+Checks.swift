@@ -12,7 +12,7 @@ extension HealthService {
         checkRepairs(&next)
         DiskHealth(context: context).check(&next)
         checkOptions(&next)
-        context.checkFormerAddresses(&next)
+        context.checkSessions(&next)
         checkStoreEngine(&next)
         UnsupportedRelease.check(context, &next)
         if let known = quorumChecks.checks[rank] ?? (next.isEmpty ? next : nil), known == next {
@@ -74,7 +74,7 @@ extension HealthService {
         context.service(OSDMapService.self).storeGuard.addHealthCheck(&next)
         checkLocations(&next)
         context.checkScrub(&next)
-        context.checkSlowDisks(&next)
+        context.checkAbsences(&next)
         let gone = quorumChecks.checks.keys.filter { !context.quorum.contains(Int($0)) }
         for rank in gone { quorumChecks.checks.removeValue(forKey: rank) }
         guard next != leaderChecks else { return !gone.isEmpty }

@@ -126,7 +126,7 @@ package struct CommandSession: Sendable {
         case .daemon(let daemon):
             return "  \(daemon.name) at \(daemon.addresses) is still running the command, or is overloaded"
         case .connection, .monitor:
-            let lines = await MonitorDiagnosis(configuration: configuration, group: group).lines()
+            let lines = await MonitorDiagnosis(HostFacts(configuration), isThorough: false).summary
             return (lines + [configuration.missingKeyring].compactMap { $0.map { "\($0)" } }).map {
                 "  \($0)"
             }.joined(separator: "\n")
@@ -140,8 +140,7 @@ package struct CommandSession: Sendable {
             "See /var/log/ceph/ceph-\(daemon.name).log. If \(daemon.name) is not running: systemctl start \(daemon.unit)"
         case .connection, .monitor:
             "A majority of the monitors must be running and able to reach each other. Start stopped monitors with "
-                + "'systemctl start ceph-mon@ID'. For a running monitor, see /var/log/ceph/ceph-mon.ID.log and "
-                + "'ceph daemon mon.ID mon_status'."
+                + "'systemctl start ceph-mon@ID'. 'monctl doctor' on a monitor's host examines more causes."
         }
     }
 }

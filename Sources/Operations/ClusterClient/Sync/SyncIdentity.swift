@@ -7,6 +7,7 @@ import Glibc
 package final class SyncIdentity {
     package enum Purpose: UInt32 {
         case follow = 0x666c_0000
+        case doctor = 0x6472_0000
         case backup = 0x626b_0000
     }
 

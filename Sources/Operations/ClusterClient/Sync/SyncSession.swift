@@ -90,8 +90,8 @@ package final class SyncSession {
         (messenger, connection) = (nil, nil)
     }
 
-    private static func makeMessenger(
-        _ configuration: MonClientConfiguration, _ group: any EventLoopGroup, _ dispatcher: SyncReplies,
+    static func makeMessenger(
+        _ configuration: MonClientConfiguration, _ group: any EventLoopGroup, _ dispatcher: any Dispatcher,
         nonce: UInt32
     ) -> Messenger {
         let monitors = AuthEntityName(.mon)

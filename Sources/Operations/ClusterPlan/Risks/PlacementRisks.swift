@@ -53,7 +53,24 @@ struct PlacementRisks {
         if !down.isEmpty, down.allSatisfy(markedDown.contains), !new.flags.contains(.noUp) {
             return "an OSD that is marked down does not boot again"
         }
-        return nil
+        guard down.isEmpty else { return nil }
+        if areServed(pgs, by: \.up, in: new) { return "clients cannot wait for the new copies" }
+        return areServed(pgs, by: \.acting, in: old)
+            ? "the PGs do not keep their old OSDs through pg_temp" : nil
+    }
+
+    /// Whether the OSDs that a map gives each PG meet the pool's new requirements.
+    private func areServed(_ pgs: [PGID], by set: (PGPlacement) -> [Int32], in map: OSDMap) -> Bool {
+        let mapper = PGMapper(map)
+        return Dictionary(grouping: pgs, by: \.pool).allSatisfy { id, pgs in
+            guard let pool = after.osdMap.pools[id] else { return false }
+            let rules = PeeringRules(pool, in: after.osdMap)
+            return pgs.allSatisfy { pg in
+                mapper.locate(pg)
+                let osds = set(mapper.placement).filter(after.osdMap.isUp)
+                return osds.count >= pool.minSize && rules.spansSites(osds)
+            }
+        }
     }
 
     private var domainRisks: [PlanRisk?] {

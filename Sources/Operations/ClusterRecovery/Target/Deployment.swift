@@ -42,13 +42,7 @@ package enum Deployment: String, CaseIterable, Sendable {
 
     /// Returns the command that starts a monitor on this host, or nil if that requires Kubernetes.
     func startCommand(of name: String, in map: MonMap) -> String? {
-        switch self {
-        case .systemd, .proxmox: "systemctl reset-failed ceph-mon@\(name); systemctl start ceph-mon@\(name)"
-        case .cephadm:
-            "systemctl reset-failed ceph-\(map.fsid)@mon.\(name); systemctl start ceph-\(map.fsid)@mon.\(name)"
-        case .microceph: "snap start microceph.mon"
-        case .rook: nil
-        }
+        self == .rook ? nil : command(to: "start", name, fsid: "\(map.fsid)")
     }
 
     /// Returns the command that gives a new data directory to the monitor's user, if no directory above it shows that user.
@@ -156,7 +150,7 @@ package enum Deployment: String, CaseIterable, Sendable {
         let monHost = "mon_host = \(hosts.joined(separator: ","))"
         let clients =
             isMoved
-            ? "restart all OSDs, managers and MDSs after changing mon_host: running daemons still use the old addresses"
+            ? "restart all OSDs, managers and MDSs after changing mon_host and any public_network: running daemons still use the old addresses"
             : nil
         switch self {
         case .systemd:

@@ -103,7 +103,7 @@ package struct NewDataDirectory {
 
     /// The user that the monitor runs as (`ceph`). That user owns the data directory or, if a new file system is mounted there, a
     /// directory above it. Nil if root owns all of them.
-    static func owner(for path: String) -> FileOwner? {
+    package static func owner(for path: String) -> FileOwner? {
         sequence(first: path) { FileSystem.parent(of: $0) }.prefix(3).lazy
             .compactMap { try? FileStatus(of: $0).owner }.first { $0.user != 0 }
     }

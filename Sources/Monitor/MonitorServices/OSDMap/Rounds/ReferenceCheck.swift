@@ -44,48 +44,6 @@ struct ReferenceCheck: OSDMapComponent {
 }
 
 extension OSDMap {
-    /// One description for each broken reference. Pools are named by id, so that renaming a pool does not make a
-    /// known fault look new.
-    var brokenPoolReferences: [String] {
-        var broken: [String] = []
-        var owners: [String: Int64] = [:]
-        let rulesets = Set(crush.rules.compactMap { $0?.ruleset })
-        for (number, pool) in pools {
-            if crush.rule(Int(pool.crushRule)) == nil, !rulesets.contains(pool.crushRule) {
-                broken.append("pool \(number) uses the missing CRUSH rule \(pool.crushRule)")
-            }
-            if pool.isErasure, !erasureCodeProfiles.contains(pool.erasureCodeProfile) {
-                broken.append(
-                    "pool \(number) uses the missing erasure code profile '\(pool.erasureCodeProfile)'")
-            }
-            if let name = poolNames[number], let other = owners.updateValue(number, forKey: name) {
-                broken.append("pools \(other) and \(number) have the same name")
-            }
-            broken += brokenTiers(of: pool, number)
-        }
-        return broken
-    }
-
-    private func brokenTiers(of pool: PGPool, _ number: Int64) -> [String] {
-        var broken: [String] = []
-        if pool.isTier {
-            let base = pools[pool.tierOf]
-            if base?.tiers.contains(UInt64(bitPattern: number)) != true {
-                broken.append("pool \(number) is a tier of pool \(pool.tierOf), which does not list it")
-            } else if base?.tierOf == number {
-                broken.append("pools \(number) and \(pool.tierOf) are tiers of each other")
-            }
-        }
-        for tier in pool.tiers.map({ Int64(bitPattern: $0) }) where pools[tier]?.tierOf != number {
-            broken.append("pool \(number) lists pool \(tier), which is not its tier")
-        }
-        for overlay in Set([pool.readTier, pool.writeTier]).sorted()
-        where overlay >= 0 && !pool.tiers.contains(UInt64(overlay)) {
-            broken.append("pool \(number) has the overlay \(overlay), which is not its tier")
-        }
-        return broken
-    }
-
     /// Checks only the OSDs that the incremental adds to an entry: Ceph lets an OSD be removed while entries name it.
     fileprivate func brokenPlacements(setBy incremental: Incremental, before old: OSDMap) -> [String] {
         var broken: [String] = []

@@ -1,10 +1,9 @@
 import CephEncoding
-import CephTypes
 
 extension OSDMap {
     /// One description for each broken reference. Pools are named by id, so that renaming a pool does not make a
     /// known fault look new.
-    var brokenPoolReferences: [String] {
+    package var brokenPoolReferences: [String] {
         var broken: [String] = []
         var owners: [String: Int64] = [:]
         let rulesets = Set(crush.rules.compactMap { $0?.ruleset })

@@ -1,0 +1,40 @@
+import ArgumentParser
+import CephEncoding
+import CephTypes
+import ClusterClient
+import Messenger
+import NIOCore
+
+/// `monctl doctor`
+struct Doctor: AsyncParsableCommand {
+    static let configuration = CommandConfiguration(
+        commandName: "doctor", abstract: "Finds out why monitors are out of the quorum.",
+        discussion: """
+            Needs no quorum, changes nothing, and takes less than 15 seconds. As root on a monitor's host, it also examines \
+            that monitor's files, and uses its key to compare the keys and clocks of all monitors.
+
+            Exit status: 0 full quorum and no fault, 2 a cause was found, 3 no full quorum was seen, and no cause either.
+            """)
+
+    @ParentCommand var monctl: Monctl
+
+    func run() async throws {
+        let (options, printer) = (monctl.connection, try monctl.io.makePrinter())
+        let host = try await HostFacts(
+            file: options.configurationPath, name: options.name, cluster: options.cluster,
+            overrides: options.overrides)
+        let diagnosis = await MonitorDiagnosis(host, isThorough: true)
+        var output = diagnosis.text
+        if let format = monctl.io.structuredFormat {
+            guard let style = CephFormatter.Style(rawValue: format) else {
+                throw ValidationError(
+                    "invalid format '\(format)': expected plain, json, json-pretty, xml or xml-pretty")
+            }
+            var formatter = CephFormatter.strict(style)
+            formatter.dump("doctor", diagnosis)
+            output = formatter.text
+        }
+        try printer.print(MonClientReply(code: 0, status: "", output: ByteBuffer(cephText: output)))
+        throw ExitCode(diagnosis.exitStatus)
+    }
+}
