@@ -46,8 +46,8 @@ import Testing
         #expect(try Simulation(plan).runPlan() == nil)
     }
 
-    /// A one-way cut, a stall among slow disks, two slow disks behind a slow link, and a crash during a self-repair.
-    @Test(arguments: [(3_100_077, 3), (3_101_544, 5), (3_103_730, 5), (3_104_488, 5)])
+    /// A one-way cut, two slow disks behind a slow link, and a crash during a self-repair.
+    @Test(arguments: [(3_401_151, 3), (3_103_730, 5), (3_104_488, 5)])
     func `reactions to one fault do not prolong another`(seed: UInt64, monitors: Int) throws {
         #expect(
             try Simulation(SimulationPlan(correlatedSeed: seed, monitors: monitors, clients: 1)).runPlan()

@@ -217,7 +217,7 @@ package final class Elector {
             declareVictory()
         } else {
             // The others may have a newer monmap without this monitor; probing finds out.
-            member.bootstrap()
+            member.prober.electionTimedOut()
         }
     }
 

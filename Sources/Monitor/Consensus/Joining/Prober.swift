@@ -21,6 +21,8 @@ package final class Prober: MemberComponent {
 
     /// When the log last said that there is no quorum.
     private var lastWarning: Duration?
+    /// Until when this monitor leaves elections to the others; nil if none has timed out since its last quorum.
+    private var quietUntil: Duration?
 
     init(member: QuorumMember) {
         self.member = member
@@ -32,6 +34,12 @@ package final class Prober: MemberComponent {
         guard !isBootstrapDue else { return }
         isBootstrapDue = true
         paxos.writer.whenIdle { [self] in bootstrapNow() }
+    }
+
+    /// If elections fail twice although a majority answers, this monitor may be interrupting a candidate that it cannot hear.
+    func electionTimedOut() {
+        quietUntil = quietUntil == nil ? .zero : environment.monotonicTime + member.tunables.electionTimeout
+        bootstrap()
     }
 
     private func bootstrapNow() {
@@ -130,7 +138,7 @@ package final class Prober: MemberComponent {
     }
 
     func quorumFormed() {
-        (outsideQuorum, results) = ([], [:])
+        (outsideQuorum, results, quietUntil) = ([], [:], nil)
         for name in member.quorumNames { faults[name] = nil }
     }
 
@@ -261,7 +269,8 @@ package final class Prober: MemberComponent {
             joinQuorum(message, session)
         } else if let peer = member.ownEntry.memberName(of: message.name, at: session.addresses) {
             outsideQuorum.insert(peer)
-            if outsideQuorum.count >= monmap.majority, member.ownEntry.memberName != nil {
+            let needed = environment.monotonicTime < quietUntil ?? .zero ? monmap.count : monmap.majority
+            if outsideQuorum.count >= needed, member.ownEntry.memberName != nil {
                 member.startElection()
             }
         }
@@ -271,8 +280,12 @@ package final class Prober: MemberComponent {
         if let info = monmap.monitors[member.name], !info.publicAddresses.front.socket.isBlank {
             // A monitor that cannot reach the leader would end the quorum again and again without joining it. Only the
             // `connectivity` strategy can find a leader that reaches both.
-            guard message.leader == sender.number || message.leader < 0 || monmap.strategy == .connectivity
-            else { return }
+            let isOutdated =
+                message.quorum.contains(Int32(clamping: member.rank))
+                || message.monMap != member.encodedMonMap
+            guard message.leader == sender.number || isOutdated || monmap.strategy == .connectivity else {
+                return
+            }
             return member.startElection()
         }
         environment.log(0, .mon, "this monitor is not in the monmap; asking the leader to add it")

@@ -118,7 +118,9 @@ extension Paxos {
     }
 
     func resetLeaseTimeout() {
-        timers.lease.start(after: member.tunables.leaseAckTimeout) { [self] in leaseTimedOut() }
+        // Heartbeats detect a dead leader, so the time that Ceph would spend on the election goes to the end of a slow round.
+        let extra = member.mode == .heartbeats ? member.tunables.electionTimeout : .zero
+        timers.lease.start(after: member.tunables.leaseAckTimeout + extra) { [self] in leaseTimedOut() }
     }
 
     private func leaseTimedOut() {
