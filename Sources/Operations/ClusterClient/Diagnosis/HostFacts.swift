@@ -42,6 +42,11 @@ package struct HostFacts: Sendable {
             unexamined +=
                 monitor?.unexamined ?? ["\(path), which was not read in time; its disk may be stalled"]
         }
+        guard client.monitors.isEmpty, monitors.isEmpty, unresolved.isEmpty else { return }
+        throw InvalidRequest(
+            "found no monitor in \(file ?? "a configuration") or on this host; pass a configuration file with -c, or addresses with -m"
+        )
+
     }
 
     /// Ceph's programs give up at the first name that has no address.

@@ -84,6 +84,16 @@ struct ClusterUsage: Sendable {
         return count >= map.pools.reduce(0) { $0 + Int($1.value.pgNum) }
     }
 
+    /// Whether some PGs are in a state that waiting does not end.
+    var hasStuckPGs: Bool {
+        digest.numPGByState.hashOrder.contains {
+            $0.value > 0
+                && !PGState(rawValue: $0.key).isDisjoint(with: [
+                    .down, .incomplete, .stale, .recoveryUnfound, .backfillUnfound,
+                ])
+        }
+    }
+
     /// The OSDs that have all objects of a degraded PG; nil if the PG is not known to be degraded.
     func completeCopies(of pg: PGID) -> [Int32]? {
         guard let report = report(of: pg), report.state.contains(.degraded), !report.availNoMissing.isEmpty

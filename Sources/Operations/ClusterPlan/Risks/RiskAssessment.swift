@@ -50,7 +50,9 @@ struct RiskAssessment {
 
     /// - Returns: the reason why the wait never ends, if there is one.
     mutating func waitUntilClean(_ map: OSDMap) throws -> String? {
-        if !data.areAllPGsActive { gaps.insert("whether a wait ends: not all PGs are known to be active") }
+        if usage.hasStuckPGs || usage.basis == .unknown {
+            gaps.insert("whether a wait ends: PGs may be down, incomplete or stale, or have unfound objects")
+        }
         let isTooFull = try movement(to: map).osds.contains {
             $0.isUp && $0.netGain > 0 && map.backfillFullRatio > 0
                 && $0.fill?.after ?? 0 > Double(map.backfillFullRatio)

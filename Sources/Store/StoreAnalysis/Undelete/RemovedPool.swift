@@ -48,7 +48,7 @@ extension LostPools {
               4. for file in /safe/*; do rados -p \(Escape.shellWord(name)) import $file; done
             The new pool has another id, and no snapshots. That breaks the following:
             - RBD snapshots are still listed, but return current data. New ones fail until the pool's snapshot ids have caught up.
-            - RBD clones of images in this pool, and images with it as their --data-pool, do not open. Mirroring must be set up again.
+            - RBD clones of images in this pool, and images with it as their --data-pool, cannot be read. Mirroring must be set up again.
             - CephFS does not find the objects, and pool snapshots are gone.
             Other RBD images work. Copy each with 'rbd cp', and check the file system in it: objects that were already deleted read as zeros.
             """)
