@@ -94,11 +94,14 @@ extension QuorumMember {
         switch message {
         case .confirm(let round) where isOfQuorum:
             peers.heard(from: sender)
+
             paxos.reads.confirm(round, for: sender)
         case .confirmed(let round) where isOfQuorum:
             peers.heard(from: sender)
             paxos.reads.noteConfirmation(of: round, from: sender)
         case .confirmedByMajority(let round) where isOfQuorum: paxos.reads.noteMajority(for: round)
+        // The coming election must wait for a peer that turns out to be running.
+        case .confirm where epoch == electionEpoch && quorum.contains(sender): peers.heard(from: sender)
         case .confirm, .confirmed, .confirmedByMajority: break
         case .syncTimeQuery: slowPeers.measure(for: sender)
         case .away(let time): slowPeers.noteAbsence(of: sender, syncTime: time, epoch: epoch)
