@@ -74,7 +74,7 @@ package enum QuorumFault: String, CaseIterable, Sendable {
         case .wrongKey: "give all monitors the same keyring in their data directories"
         case .oldRelease: "upgrade it"
         case .otherMonMap:
-            "replace its store, or make the monmaps equal with 'monstore-tool DATA_DIRECTORY monmap'"
+            "find the current store with 'monstore-tool DATA_DIRECTORY compare OTHER', then stop the monitors that differ, and replace their stores"
         case .clockSkew: "synchronize the clock of its host"
         case .diskSlow: "find what else uses the disk, or replace the disk"
         case .syncing: "wait; it joins the quorum afterwards"

@@ -38,7 +38,13 @@ package struct HostFacts: Sendable {
             [options.string(.mon_host_override), options.string(.mon_host)].first { !$0.isEmpty } ?? "")
         await readClient(overrides)
         for (path, monitor) in await local.value {
+            // Copies such as ceph-a.old have outdated keys and monmaps.
+            if let monitor, monitor.monMap?.contains(monitor.name) == false {
+                unexamined.append("\(path), whose monmap has no mon.\(monitor.name)")
+                continue
+            }
             if let monitor { monitors.append(monitor) }
+
             unexamined +=
                 monitor?.unexamined ?? ["\(path), which was not read in time; its disk may be stalled"]
         }

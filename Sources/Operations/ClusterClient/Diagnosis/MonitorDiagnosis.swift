@@ -88,9 +88,9 @@ package struct MonitorDiagnosis: Sendable {
         func service(_ verb: String) -> String {
             deployment.command(to: verb, name, fsid: rules.fsid ?? "FSID")
         }
-        // A store is given up only on the word of an authenticated quorum.
+        // A store is given up only on the word of an authenticated quorum. A monitor with a quorum of its own may be the result of a recovery.
         let isSpare =
-            !rules.isInQuorum(monitor)
+            !rules.isInQuorum(monitor) && monitor.report.status?.isInQuorum != true
             && rules.monitors.contains {
                 rules.isInQuorum($0) && $0.report.isAuthenticated && $0.report.status?.members.count ?? 0 > 1
             }
@@ -103,8 +103,8 @@ package struct MonitorDiagnosis: Sendable {
                 NewDataDirectory.owner(for: path).map {
                     "chown -R \($0.user):\($0.group) \(Escape.shellWord(path))/; \(service("start"))"
                 }
-            // The store of another cluster may be that cluster's last.
-            case .wrongKey, .otherMonMap, .storeCorrupt:
+            // A store with another fsid or monmap may be the one that has the data.
+            case .wrongKey, .storeCorrupt:
                 isSpare ? deployment.replaceCommand(name, path: path) : nil
             default: nil
             }

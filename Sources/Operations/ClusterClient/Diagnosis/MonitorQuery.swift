@@ -62,10 +62,12 @@ struct MonitorQuery: Sendable {
     private func makeMessenger(_ credentials: Credentials, _ loop: any EventLoop, _ listener: Listener)
         -> Messenger
     {
-        guard case .monitor(let key, let nonce) = credentials else {
-            return MonitorPing(configuration).makeMessenger(on: loop, dispatcher: listener)
-        }
         var own = configuration
+        guard case .monitor(let key, let nonce) = credentials else {
+            // A peer must not pass as authenticated by choosing the method `none`.
+            if !own.keyring.keys.isEmpty { own.policy.clientMethods = [.cephx] }
+            return MonitorPing(own).makeMessenger(on: loop, dispatcher: listener)
+        }
         own.keyring = KeyRing([AuthEntityName(.mon): EntityAuth(key: key, capTexts: [("mon", "allow *")])])
         return SyncSession.makeMessenger(own, loop, listener, nonce: nonce)
     }
