@@ -60,7 +60,7 @@ struct PlanTests {
     private func expectOnlyReads(_ lab: PlanCluster) throws {
         let reads =
             ["osd getmap", "get_command_descriptions", "features", "config dump", "osd count-metadata", "df"]
-            + ["config show", "pg getmap", "config-key ls", "auth export", "quorum_status"]
+            + ["config show", "pg getmap", "config-key ls", "auth export", "quorum_status", "node ls"]
         let lines = try lab.auditedCommands()
         #expect(lines.contains { $0.contains("osd getmap") })
         #expect(lines.filter { line in !reads.contains { line.contains("\"prefix\":\"\($0)\"") } } == [])
