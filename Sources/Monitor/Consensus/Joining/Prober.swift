@@ -197,7 +197,10 @@ package final class Prober: MemberComponent {
         switch message.op {
         // A reply would make the peer count on this monitor's vote.
         case .probe where member.rebuild != nil: break
+        // A stalled write keeps this monitor in a quorum that has long ended.
+        case .probe where member.slowDisk.isAway && member.isInQuorum: break
         case .probe:
+
             if let rank = member.rank(of: session) { member.peers.heardProbe(from: rank) }
             initialMembers.learn(from: message, at: session.addresses)
             answerProbe(message, session)
@@ -283,7 +286,10 @@ package final class Prober: MemberComponent {
             let isOutdated =
                 message.quorum.contains(Int32(clamping: member.rank))
                 || message.monMap != member.encodedMonMap
-            guard message.leader == sender.number || isOutdated || monmap.strategy == .connectivity else {
+            guard
+                Int(message.leader) == member.rank(of: sender) || isOutdated
+                    || monmap.strategy == .connectivity
+            else {
                 return
             }
             return member.startElection()
