@@ -127,17 +127,17 @@ package final class Recovery {
                 "cannot recover \(target.path): in use by \(holder). If `ceph -s` works, no recovery is needed; "
                     + "otherwise stop the monitor first")
         }
-        try offerShortPath()
+        offerShortPath()
         if !settings.allowsRunningOSDs { try found.requireStoppedOSDs(deployment) }
     }
 
     /// One intact store of a cluster with several monitors needs only a new monmap.
-    private func offerShortPath() throws {
+    private func offerShortPath() {
         // The plan reports a store that cannot be read.
         guard let store = try? SnapshotStore(path: MonitorDirectory(path: target.path).database),
             let map = StoreProfile(store).monMap, map.count > 1,
             let name = Deployment.member(ofDirectory: target.path, in: map),
-            try StoreChecker.check(store).count(.error) == 0, !StoreProfile(store).hasUnfinishedSync
+            (try? StoreChecker.check(store))?.count(.error) == 0, !StoreProfile(store).hasUnfinishedSync
         else { return }
         if case .old = StoreAge(of: StoreProfile(store).osdMap) { return }
         context.report(

@@ -33,7 +33,7 @@ struct RecordedQuorum {
     )? {
         var version = try store.version("logm", "last_committed") ?? 0
         // An unreadable version may hide an election, so the search ends there.
-        while version > 0, let value = try store.value(of: StoreKey("logm", "\(version)")),
+        while version > 0, let value = try? store.value(of: StoreKey("logm", "\(version)")),
             let log = try? LogVersion.decode(from: value)
         {
             for entry in log.entries.reversed() where entry.name.type == .mon {
