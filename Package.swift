@@ -78,7 +78,9 @@ let package = Package(
         .target(
             name: "CephEncoding", dependencies: ["ByteText", "CCRC32C", nio],
             path: "Sources/Ceph/CephEncoding"),
-        .target(name: "CephCommon", dependencies: ["CephEncoding", nio], path: "Sources/Ceph/CephCommon"),
+        .target(
+            name: "CephCommon", dependencies: ["ByteText", "CephEncoding", nio],
+            path: "Sources/Ceph/CephCommon"),
         .target(
             name: "CephCluster", dependencies: ["CephCommon", "CephEncoding", "SystemSupport", nio],
             path: "Sources/Ceph/CephCluster"),
@@ -93,60 +95,66 @@ let package = Package(
             name: "DatabaseReader",
             dependencies: [
                 "CBZip2", "CCRC32C", "CLZ4", "CSnappy", "CXXHash", "CZlib", "CZstandard", "SystemSupport",
-                heap,
+                heap, system,
             ],
             path: "Sources/Store/DatabaseReader"),
         .target(
-            name: "LevelDBWriter", dependencies: ["CSnappy", "DatabaseReader", "SystemSupport"],
+            name: "LevelDBWriter", dependencies: ["CSnappy", "DatabaseReader", "SystemSupport", system],
             path: "Sources/Store/LevelDBWriter"),
         .target(
             name: "MonitorStore",
             dependencies: [
-                "CephEncoding", "CephTypes", "CLevelDB", "CLevelDBFiles", "CLinux", "CRocksDB",
-                "CRocksDBFiles",
-                "DatabaseReader", "LevelDBWriter", "SystemSupport", nio,
+                "CLevelDB", "CLevelDBFiles", "CLinux", "CRocksDB", "CRocksDBFiles", "CephCommon",
+                "CephEncoding", "DatabaseReader", "LevelDBWriter", "SystemSupport", nio, system,
             ], path: "Sources/Store/MonitorStore"),
         .target(
             name: "StoreAnalysis",
             dependencies: [
-                "CephCommands",
-                "CephEncoding", "CephTypes", "DatabaseReader", "MonitorStore", "SystemSupport", nio,
+                "ByteText", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephPlacement",
+                "CephTypes", "DatabaseReader", "MonitorStore", "SystemSupport", nio,
             ],
             path: "Sources/Store/StoreAnalysis"),
         .target(
             name: "ClusterArchive",
             dependencies: [
-                "COpenSSLCMS", "CZstandard", "CephAuth", "CephEncoding", "CephTypes", "MonitorStore",
-                "StoreAnalysis",
-                "SystemSupport", nio,
+                "ByteText", "COpenSSLCMS", "CZstandard", "CephAuth", "CephCluster", "CephEncoding",
+                "CephTypes", "MonitorStore", "StoreAnalysis", "SystemSupport", nio,
             ], path: "Sources/Store/ClusterArchive"),
         .target(
-            name: "CephMessages", dependencies: ["CephEncoding", "CephTypes", nio],
+            name: "CephMessages",
+            dependencies: ["CephCluster", "CephCommon", "CephEncoding", "CephPlacement", nio],
             path: "Sources/Ceph/CephMessages"),
         .target(
-            name: "CephAuth", dependencies: ["COpenSSL", "CephEncoding", "CephTypes", nio],
+            name: "CephAuth", dependencies: ["COpenSSL", "CephCluster", "CephEncoding", nio],
             path: "Sources/Ceph/CephAuth"),
         .target(
             name: "Consensus",
-            dependencies: ["CephEncoding", "CephMessages", "CephTypes", "MonitorStore", deque, nio],
+            dependencies: [
+                "CephCluster", "CephCommon", "CephEncoding", "CephMessages", "MonitorStore", deque, nio,
+            ],
             path: "Sources/Monitor/Consensus", exclude: ["quorum.pml"]),
         .target(
-            name: "CephCommands", dependencies: ["CephEncoding", "CephTypes", nio],
+            name: "CephCommands",
+            dependencies: ["ByteText", "CephCluster", "CephCommon", "CephEncoding", nio],
             path: "Sources/Ceph/CephCommands"),
         .target(
             name: "MonitorServices",
             dependencies: [
-                "CephAuth", "CephCommands", "CephEncoding", "CephMessages", "CephTypes", "Consensus",
-                "MonitorStore", deque, nio,
+                "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
+                "CephPlacement", "CephTypes", "Consensus", "MonitorStore", deque, nio,
             ], path: "Sources/Monitor/MonitorServices"),
         .target(
             name: "Monitor",
             dependencies: [
-                "CephAuth", "CephEncoding", "CephMessages", "CephTypes", "MonitorServices", "MonitorStore",
-                deque, nio,
+                "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
+                "CephPlacement", "CephTypes", "Consensus", "MonitorServices", "MonitorStore", deque, nio,
             ], path: "Sources/Monitor/Monitor"),
         .target(
-            name: "StatusPage", dependencies: ["CephEncoding", "CephTypes", "Monitor"],
+            name: "StatusPage",
+            dependencies: [
+                "ByteText", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "Consensus",
+                "Monitor", "MonitorServices",
+            ],
             path: "Sources/Monitor/StatusPage",
             resources: [.embedInCode("Resources/page.html")]),
         .target(
@@ -155,59 +163,65 @@ let package = Package(
         .target(
             name: "ClusterWatch",
             dependencies: [
-                "CTLS", "CephAuth", "CephEncoding", "CephTypes", "ClusterArchive", "Monitor", "MonitorStore",
-                "StatusPage",
-                "StoreAnalysis", "SystemSupport", "WebPort", nio, nioConcurrency, nioPosix,
+                "ByteText", "CTLS", "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement",
+                "ClusterArchive", "Monitor", "MonitorStore", "StatusPage", "StoreAnalysis", "SystemSupport",
+                "WebPort", nio, nioConcurrency, nioPosix,
             ], path: "Sources/Operations/ClusterWatch"),
         .target(
             name: "ClusterPlan",
             dependencies: [
-                "CephEncoding", "CephTypes", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport", nio,
+                "ByteText", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephPlacement",
+                "CephTypes", "Consensus", "Monitor", "MonitorServices", "MonitorStore", "StoreAnalysis",
+                "SystemSupport", nio,
             ], path: "Sources/Operations/ClusterPlan"),
         .target(
             name: "ClusterClient",
             dependencies: [
-                "CephAuth", "CephCommands", "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive",
-                "ClusterRecovery", "Consensus", "DatabaseReader",
-                "Messenger", "MonitorStore", "StoreAnalysis", "SystemSupport", nio, nioPosix, system,
+                "ByteText", "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding",
+                "CephMessages", "CephPlacement", "ClusterArchive", "ClusterRecovery", "Consensus",
+                "DatabaseReader", "Messenger", "MonitorStore", "StoreAnalysis", "SystemSupport", nio,
+                nioPosix, system,
             ], path: "Sources/Operations/ClusterClient"),
         .target(
             name: "ClusterReaders",
             dependencies: [
-                "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterClient", "ClusterPlan",
-                "ClusterWatch", "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport", nio,
-                nioPosix,
+                "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages", "CephPlacement",
+                "ClusterArchive", "ClusterClient", "ClusterPlan", "ClusterWatch", "Consensus", "Messenger",
+                "Monitor", "MonitorServices", "MonitorStore", "StoreAnalysis", "SystemSupport", nio, nioPosix,
             ], path: "Sources/Operations/ClusterReaders"),
         .target(
             name: "MonitorSimulation",
             dependencies: [
-                "CephEncoding", "CephMessages", "CephTypes", "Monitor", "MonitorStore", "SeededRandom",
-                heap, nio,
+                "ByteText", "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "CephPlacement",
+                "Consensus", "Monitor", "MonitorServices", "MonitorStore", "SeededRandom", heap, nio,
             ], path: "Sources/Monitor/MonitorSimulation",
             resources: [.embedInCode("Resources/trace.html")]),
         .target(
             name: "MonitorHarness",
             dependencies: [
-                "CephEncoding", "CephMessages", "CephTypes", "DatabaseReader", "Monitor", "MonitorStore",
-                "SeededRandom", "StoreAnalysis", "SystemSupport", nio,
+                "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "CephPlacement", "CephTypes",
+                "Consensus", "DatabaseReader", "Monitor", "MonitorServices", "MonitorStore", "SeededRandom",
+                "StoreAnalysis", "SystemSupport", nio,
             ], path: "Sources/Monitor/MonitorHarness"),
         .target(
             name: "Messenger",
             dependencies: [
-                "CLZ4", "COpenSSL", "CSnappy", "CZlib", "CZstandard", "CephAuth", "CLinux", "CephEncoding",
-                "CephMessages", "CephTypes", "SystemSupport", nio, nioConcurrency, nioPosix,
+                "ByteText", "CLZ4", "CLinux", "COpenSSL", "CSnappy", "CZlib", "CZstandard", "CephAuth",
+                "CephCluster", "CephCommon", "CephEncoding", "CephMessages", "SystemSupport", nio,
+                nioConcurrency, nioPosix, system,
             ], path: "Sources/Ceph/Messenger"),
         .target(
             name: "ClusterRecovery",
             dependencies: [
-                "CephAuth", "CephEncoding", "CephTypes", "ClusterArchive", "Messenger", "MonitorStore",
-                "StoreAnalysis", "SystemSupport", nio, nioPosix,
+                "ByteText", "CephAuth", "CephCluster", "CephEncoding", "CephPlacement", "ClusterArchive",
+                "Messenger", "MonitorStore", "StoreAnalysis", "SystemSupport", nio, nioPosix,
             ], path: "Sources/Operations/ClusterRecovery"),
         .target(
             name: "MonitorDaemon",
             dependencies: [
-                "CCrashReport", "CTCMalloc", "CZlib", "CephAuth", "CephEncoding", "CephMessages", "CephTypes",
-                "DatabaseReader", "LevelDBWriter", "Messenger", "Monitor", "MonitorStore", "StatusPage",
+                "ByteText", "CCrashReport", "CTCMalloc", "CZlib", "CephAuth", "CephCluster", "CephCommands",
+                "CephCommon", "CephEncoding", "CephMessages", "CephPlacement", "Consensus", "DatabaseReader",
+                "LevelDBWriter", "Messenger", "Monitor", "MonitorServices", "MonitorStore", "StatusPage",
                 "SystemSupport", "WebPort", deque, heap, nio, nioConcurrency, nioPosix, system,
             ], path: "Sources/Monitor/MonitorDaemon"),
         .executableTarget(
@@ -216,39 +230,41 @@ let package = Package(
         .executableTarget(
             name: "monbench",
             dependencies: [
-                "CephEncoding", "CephMessages", "CephTypes", "DatabaseReader", "Messenger", "Monitor",
-                "MonitorDaemon", "MonitorHarness", "MonitorStore", "SeededRandom", "SystemSupport",
-                argumentParser, histogram, nio, nioConcurrency, nioPosix,
+                "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages", "CephPlacement",
+                "Consensus", "DatabaseReader", "Messenger", "Monitor", "MonitorDaemon", "MonitorHarness",
+                "MonitorServices", "MonitorStore", "SeededRandom", "SystemSupport", argumentParser, histogram,
+                nio, nioConcurrency, nioPosix,
             ],
             path: "tools/monbench"),
         .executableTarget(
             name: "monctl",
             dependencies: [
-                "CLinux", "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterClient",
-                "ClusterPlan", "ClusterReaders", "ClusterWatch",
-                "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport", "WebPort",
-                argumentParser, nio, nioPosix, system,
+                "ByteText", "CLinux", "CephCluster", "CephCommands", "CephCommon", "CephEncoding",
+                "CephMessages", "ClusterArchive", "ClusterClient", "ClusterPlan", "ClusterReaders",
+                "ClusterWatch", "Consensus", "Messenger", "Monitor", "MonitorServices", "MonitorStore",
+                "StoreAnalysis", "SystemSupport", "WebPort", argumentParser, nio, nioPosix, system,
             ],
             path: "tools/monctl"),
         .executableTarget(
-            name: "monsim", dependencies: ["CTCMalloc", "Monitor", "MonitorSimulation", argumentParser],
+            name: "monsim",
+            dependencies: ["CTCMalloc", "Consensus", "Monitor", "MonitorSimulation", argumentParser],
             path: "tools/monsim"),
         .executableTarget(
             name: "monstore-tool",
             dependencies: [
-                "CLinux", "CephEncoding", "CephTypes", "ClusterArchive", "ClusterPlan", "ClusterRecovery",
-                "ClusterWatch",
-                "DatabaseReader", "Messenger", "Monitor", "MonitorStore", "SeededRandom", "StatusPage",
-                "StoreAnalysis", "SystemSupport", "WebPort", argumentParser, nio,
+                "ByteText", "CLinux", "CephCluster", "CephCommands", "CephCommon", "CephEncoding",
+                "CephPlacement", "CephTypes", "ClusterArchive", "ClusterPlan", "ClusterRecovery",
+                "ClusterWatch", "Consensus", "DatabaseReader", "Messenger", "Monitor", "MonitorServices",
+                "MonitorStore", "SeededRandom", "StatusPage", "StoreAnalysis", "SystemSupport", "WebPort",
+                argumentParser, nio, system,
             ],
             path: "tools/monstore-tool"),
         .target(name: "CountedMalloc", path: "tools/dev/counted-malloc"),
         .executableTarget(
             name: "monfuzz",
             dependencies: [
-                "CephEncoding", "CephTypes", "CountedMalloc", "MonitorHarness", "MonitorStore",
-                "SeededRandom",
-                argumentParser, nio,
+                "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "CephTypes", "CountedMalloc",
+                "MonitorHarness", "MonitorStore", "SeededRandom", argumentParser, nio,
             ],
             path: "tools/dev/monfuzz"),
         .executableTarget(
@@ -257,11 +273,9 @@ let package = Package(
         .executableTarget(
             name: "mapbench",
             dependencies: [
-                "CTCMalloc",
-                "CephEncoding", "CephMessages", "CephTypes", "ClusterArchive", "ClusterPlan", "Monitor",
-                "MonitorHarness",
-                "MonitorStore", "SeededRandom",
-                argumentParser, nio,
+                "CTCMalloc", "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "CephPlacement",
+                "ClusterArchive", "ClusterPlan", "Consensus", "Monitor", "MonitorHarness", "MonitorServices",
+                "MonitorStore", "SeededRandom", argumentParser, nio,
             ],
             path: "tools/bench/mapbench"),
 
@@ -270,13 +284,14 @@ let package = Package(
         .target(
             name: "DamagedStores",
             dependencies: [
-                "StoreAnalysis", "MonitorStore", "CephTypes", "CephEncoding", "TestSupport", nio,
+                "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "MonitorStore", "StoreAnalysis",
+                "TestSupport", nio,
             ], path: "Tests/Support/DamagedStores"),
         .testTarget(
             name: "ByteTextTests", dependencies: ["ByteText", "SeededRandom", "TestSupport"],
             path: "Tests/Unit/ByteTextTests"),
         .testTarget(
-            name: "SystemSupportTests", dependencies: ["SystemSupport", "TestSupport"],
+            name: "SystemSupportTests", dependencies: ["SystemSupport", "TestSupport", system],
             path: "Tests/Unit/SystemSupportTests"),
         .testTarget(
             name: "CephEncodingTests", dependencies: ["CephEncoding", "SeededRandom", "TestSupport", nio],
@@ -284,8 +299,8 @@ let package = Package(
         .testTarget(
             name: "CephTypesTests",
             dependencies: [
-                "CephCluster", "CephEncoding", "CephPlacement", "CephTypes", "SeededRandom", "TestSupport",
-                nio,
+                "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "CephTypes", "SeededRandom",
+                "TestSupport", nio,
             ],
             path: "Tests/Unit/CephTypesTests"),
         .testTarget(
@@ -296,20 +311,20 @@ let package = Package(
         .testTarget(
             name: "MonitorStoreTests",
             dependencies: [
-                "MonitorStore", "DatabaseReader", "CephEncoding", "CephTypes", "SeededRandom", "TestSupport",
-                nio,
+                "CephCommon", "CephEncoding", "CephPlacement", "CephTypes", "DatabaseReader", "MonitorStore",
+                "SeededRandom", "TestSupport", nio,
             ], path: "Tests/Unit/MonitorStoreTests"),
         .testTarget(
             name: "StoreAnalysisTests",
             dependencies: [
-                "StoreAnalysis", "DamagedStores", "MonitorStore", "CephTypes", "CephEncoding", "SeededRandom",
-                "TestSupport", nio,
+                "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "DamagedStores", "MonitorStore",
+                "SeededRandom", "StoreAnalysis", "TestSupport", nio,
             ], path: "Tests/Unit/StoreAnalysisTests"),
         .testTarget(
             name: "ClusterRecoveryTests",
             dependencies: [
-                "CephEncoding", "CephTypes", "ClusterRecovery", "MonitorStore", "StoreAnalysis",
-                "TestSupport",
+                "CephCluster", "CephEncoding", "CephPlacement", "ClusterRecovery", "MonitorStore",
+                "StoreAnalysis", "TestSupport",
             ],
             path: "Tests/Unit/ClusterRecoveryTests"),
         .testTarget(
@@ -327,71 +342,75 @@ let package = Package(
         .testTarget(
             name: "MonstoreToolTests",
             dependencies: [
-                "monstore-tool", "DamagedStores", "StoreAnalysis", "MonitorStore", "CephTypes",
-                "CephEncoding",
-                "SeededRandom", "SystemSupport", "TestSupport", nio,
+                "CephCluster", "CephEncoding", "DamagedStores", "MonitorStore", "SeededRandom",
+                "StoreAnalysis", "SystemSupport", "TestSupport", "monstore-tool", nio,
             ], path: "Tests/Integration/MonstoreToolTests"),
         .testTarget(
             name: "CephMessagesTests",
-            dependencies: ["CephMessages", "CephTypes", "CephEncoding", "SeededRandom", "TestSupport", nio],
+            dependencies: [
+                "CephCluster", "CephCommon", "CephEncoding", "CephMessages", "CephPlacement", "SeededRandom",
+                "TestSupport", nio,
+            ],
             path: "Tests/Unit/CephMessagesTests"),
         .testTarget(
             name: "CephAuthTests",
-            dependencies: ["CephAuth", "CephTypes", "CephEncoding", "SeededRandom", "TestSupport", nio],
+            dependencies: ["CephAuth", "CephCluster", "CephEncoding", "SeededRandom", "TestSupport", nio],
             path: "Tests/Unit/CephAuthTests"),
         .testTarget(
             name: "ConsensusTests",
-            dependencies: ["CephEncoding", "CephMessages", "CephTypes", "Consensus", "MonitorStore", nio],
+            dependencies: ["CephCluster", "CephEncoding", "CephMessages", "Consensus", "MonitorStore", nio],
             path: "Tests/Unit/ConsensusTests"),
         .testTarget(
             name: "MonitorTests",
             dependencies: [
-                "Monitor", "Consensus", "CephCommands", "MonitorServices", "CephAuth", "CephMessages",
-                "CephTypes", "CephEncoding",
-                "MonitorHarness",
+                "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
+                "CephPlacement", "CephTypes", "Consensus", "Monitor", "MonitorHarness", "MonitorServices",
                 "MonitorStore", "SeededRandom", "StoreAnalysis", "TestSupport", nio,
             ], path: "Tests/Unit/MonitorTests"),
         .testTarget(
             name: "MonitorSimulationTests",
-            dependencies: ["MonitorSimulation", "Monitor", "MonitorStore", "TestSupport"],
+            dependencies: ["Consensus", "Monitor", "MonitorSimulation", "TestSupport"],
             path: "Tests/Simulation/MonitorSimulationTests",
             exclude: ["Scripts"]),
         .testTarget(
             name: "MessengerTests",
             dependencies: [
-                "Messenger", "CephAuth", "CephMessages", "CephTypes", "CephEncoding", "SeededRandom",
-                "TestSupport", nio, nioConcurrency, nioEmbedded, nioPosix,
+                "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephMessages", "Messenger",
+                "SeededRandom", "TestSupport", nio, nioConcurrency, nioEmbedded, nioPosix,
             ], path: "Tests/Unit/MessengerTests"),
         .testTarget(
             name: "MonitorDaemonTests",
             dependencies: [
-                "CZlib", "CephEncoding", "CephMessages", "CephTypes", "MonitorDaemon", "Monitor", "Messenger",
-                "MonitorStore", "TestSupport", "WebPort", nio, nioConcurrency, nioEmbedded, nioPosix,
+                "CZlib", "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "Consensus",
+                "Messenger", "Monitor", "MonitorDaemon", "MonitorServices", "MonitorStore", "TestSupport",
+                "WebPort", nio, nioConcurrency, nioEmbedded, nioPosix,
             ], path: "Tests/Unit/MonitorDaemonTests"),
         .testTarget(
             name: "ClusterWatchTests",
             dependencies: [
-                "CephEncoding", "CephTypes", "ClusterArchive", "ClusterWatch", "Monitor", "MonitorHarness",
-                "MonitorStore", "StatusPage", "StoreAnalysis", "TestSupport", "WebPort",
-                nio, nioConcurrency, nioPosix,
+                "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "ClusterArchive", "ClusterWatch",
+                "Monitor", "MonitorHarness", "MonitorStore", "StatusPage", "StoreAnalysis", "TestSupport",
+                "WebPort", nio, nioConcurrency, nioPosix,
             ], path: "Tests/Unit/ClusterWatchTests"),
         .testTarget(
             name: "ClusterPlanTests",
             dependencies: [
-                "CephEncoding", "CephTypes", "ClusterPlan", "Monitor", "MonitorStore", "SeededRandom",
-                "StoreAnalysis", "TestSupport", nio,
+                "CephCluster", "CephCommands", "CephEncoding", "CephPlacement", "ClusterPlan", "Monitor",
+                "MonitorServices", "MonitorStore", "SeededRandom", "StoreAnalysis", "TestSupport", nio,
             ],
             path: "Tests/Unit/ClusterPlanTests"),
         .testTarget(
             name: "ClusterClientTests",
-            dependencies: ["CephEncoding", "CephTypes", "ClusterClient", "CephCommands", "Messenger"],
+            dependencies: [
+                "CephCluster", "CephCommands", "CephEncoding", "CephPlacement", "ClusterClient", "Messenger",
+            ],
             path: "Tests/Unit/ClusterClientTests"),
         .testTarget(
             name: "DocumentationTests",
             dependencies: [
-                "monbench", "monctl", "monfuzz", "monsim", "monstore-tool", "swift-ceph-mon",
-                "CephEncoding", "CephTypes", "DatabaseReader", "LevelDBWriter", "MonitorStore",
-                "StoreAnalysis", "TestSupport", nio,
+                "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "CephTypes", "DatabaseReader",
+                "LevelDBWriter", "MonitorStore", "StoreAnalysis", "TestSupport", "monbench", "monctl",
+                "monfuzz", "monsim", "monstore-tool", "swift-ceph-mon", nio,
             ], path: "Tests/Integration/DocumentationTests"),
         .testTarget(
             name: "ReplacementTests", dependencies: ["TestSupport"],
@@ -399,11 +418,10 @@ let package = Package(
         .testTarget(
             name: "InteropTests",
             dependencies: [
-                "monbench", "monctl", "monsim", "monstore-tool", "swift-ceph-mon", "DamagedStores",
-                "Messenger",
-                "CephAuth", "CephMessages", "CephTypes", "CephEncoding", "ClusterArchive", "Monitor",
-                "MonitorHarness", "MonitorStore", "SeededRandom", "TestSupport", nio, nioConcurrency,
-                nioPosix,
+                "CephAuth", "CephCluster", "CephEncoding", "CephMessages", "CephPlacement", "ClusterArchive",
+                "Consensus", "DamagedStores", "Messenger", "Monitor", "MonitorHarness", "MonitorServices",
+                "MonitorStore", "SeededRandom", "TestSupport", "monbench", "monctl", "monsim",
+                "monstore-tool", "swift-ceph-mon", nio, nioConcurrency, nioPosix,
             ], path: "Tests/Integration/InteropTests"),
     ],
     swiftLanguageModes: [.v6],
@@ -447,22 +465,6 @@ let wantsFaults = Context.environment["SWIFT_CEPH_MON_FAULTS"] == "1"
 for target in package.targets where ["Consensus", "MonitorSimulation"].contains(target.name) {
     let define = SwiftSetting.define("FAULT_INJECTION", wantsFaults ? nil : .when(configuration: .debug))
     target.swiftSettings = (target.swiftSettings ?? []) + [define]
-}
-
-// SwiftPM recompiles a target only when a direct dependency changes. Without these, a new enum case or field in a
-// re-exported module would leave stale code in an incremental build.
-let reexports: KeyValuePairs = [
-    "Monitor": ["MonitorServices"], "MonitorServices": ["CephCommands", "Consensus"],
-    "CephTypes": ["CephCluster", "CephCommon", "CephPlacement"],
-]
-for target in package.targets {
-    for (module, exported) in reexports {
-        let names = target.dependencies.compactMap {
-            if case .byNameItem(let name, _) = $0 { name } else { nil }
-        }
-        guard names.contains(module) else { continue }
-        target.dependencies += exported.filter { !names.contains($0) }.map { .byName(name: $0) }
-    }
 }
 
 // tools/dev/test-module and tools/release build only some targets and their dependencies.

@@ -1,5 +1,6 @@
 import ArgumentParser
 import Monitor
+import MonitorServices
 
 @main
 struct Monbench: AsyncParsableCommand {

@@ -1,7 +1,9 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import Consensus
 import Monitor
 import MonitorDaemon
+import MonitorServices
 import MonitorStore
 import NIOCore
 

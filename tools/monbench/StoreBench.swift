@@ -1,6 +1,5 @@
 import ArgumentParser
 import CephEncoding
-import CephTypes
 import FoundationEssentials
 import Monitor
 import MonitorDaemon

@@ -1,6 +1,7 @@
 import ArgumentParser
-import CephTypes
+import CephCommon
 import ClusterClient
+import Consensus
 import SystemSupport
 
 /// `monctl backup`

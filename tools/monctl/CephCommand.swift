@@ -1,5 +1,4 @@
 import ArgumentParser
-import CephTypes
 
 /// The default subcommand: any monitor or manager command, written as for `ceph`.
 struct CephCommand: AsyncParsableCommand {

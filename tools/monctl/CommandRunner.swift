@@ -1,5 +1,5 @@
+import CephCommands
 import CephEncoding
-import CephTypes
 import ClusterClient
 import Messenger
 import Monitor

@@ -1,5 +1,5 @@
 import ArgumentParser
-import CephTypes
+import CephCommands
 import ClusterClient
 import Messenger
 import Monitor

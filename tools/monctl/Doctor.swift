@@ -1,6 +1,6 @@
 import ArgumentParser
+import CephCommon
 import CephEncoding
-import CephTypes
 import ClusterClient
 import Messenger
 import NIOCore

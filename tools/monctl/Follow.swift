@@ -1,6 +1,5 @@
 import ArgumentParser
 import CLinux
-import CephTypes
 import ClusterArchive
 import ClusterClient
 import ClusterReaders

@@ -1,5 +1,6 @@
 import ArgumentParser
-import CephTypes
+import CephCluster
+import CephCommands
 import Monitor
 import SystemSupport
 

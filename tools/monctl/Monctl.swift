@@ -1,8 +1,9 @@
 import ArgumentParser
-import CephTypes
+import CephCommands
 import ClusterClient
 import Glibc
 import Monitor
+import MonitorServices
 import SystemSupport
 
 /// A replacement for the `ceph` CLI that also backs up, archives and moves monitors.

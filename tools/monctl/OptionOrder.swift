@@ -1,5 +1,5 @@
 import ArgumentParser
-import CephTypes
+import CephCluster
 
 /// Moves the global options to the front of a command line.
 ///

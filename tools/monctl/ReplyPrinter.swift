@@ -1,5 +1,5 @@
 import ArgumentParser
-import CephTypes
+import CephCommands
 import Glibc
 import Messenger
 import Monitor

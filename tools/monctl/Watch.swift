@@ -1,7 +1,8 @@
 import ArgumentParser
+import ByteText
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
 import ClusterClient
 import Messenger
 import Monitor

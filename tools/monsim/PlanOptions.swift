@@ -1,4 +1,5 @@
 import ArgumentParser
+import Consensus
 import Monitor
 import MonitorSimulation
 

@@ -3,6 +3,7 @@ import CLinux
 import CephEncoding
 import ClusterArchive
 import ClusterWatch
+import Consensus
 import FoundationEssentials
 import MonitorStore
 import StoreAnalysis

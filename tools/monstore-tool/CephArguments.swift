@@ -1,5 +1,5 @@
 import ArgumentParser
-import CephTypes
+import CephCluster
 import Monitor
 import MonitorStore
 import SystemSupport

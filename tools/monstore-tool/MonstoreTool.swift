@@ -1,6 +1,7 @@
 import ArgumentParser
 import Glibc
 import Monitor
+import MonitorServices
 import SystemSupport
 
 @main

@@ -1,4 +1,5 @@
 import ArgumentParser
+import Consensus
 
 /// The program's top-level help: one screen by default, and every command with `--all`.
 enum Overview {

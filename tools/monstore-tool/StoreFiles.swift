@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommon
 import DatabaseReader
 import MonitorStore
 import StoreAnalysis

@@ -1,8 +1,12 @@
 import ArgumentParser
+import ByteText
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 import ClusterPlan
 import ClusterRecovery
+import Consensus
 import FoundationEssentials
 import Glibc
 import Monitor

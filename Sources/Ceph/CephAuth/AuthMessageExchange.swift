@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// A monitor's handler for the `MAuth` messages of one connection (`AuthMonitor::prep_auth`): the entire

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 extension AuthPolicy {
     /// Creates the policy from a daemon's or client's options.

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// Which methods and modes a program allows for each peer type (src/auth/AuthRegistry.cc), and which newer cephx
 /// features it requires (src/common/options.cc of 16.2).

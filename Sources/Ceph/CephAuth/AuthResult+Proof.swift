@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 
 // A peer's identity follows from its key. Its own claims can only choose among the names that the key allows.
 

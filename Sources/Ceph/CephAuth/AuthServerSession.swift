@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// The monitor side of an exchange with one client, for any authentication method (`AuthServiceHandler`).

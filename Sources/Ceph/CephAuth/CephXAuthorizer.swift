@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// The credential that a client presents to a service: a ticket and proof of owning it (`CephXAuthorizer`,

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// The client side of cephx with a monitor (src/auth/cephx/CephxClientHandler.cc of 16.2).

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import NIOCore
 
 // Encryption and signing with cephx keys (src/auth/Crypto.cc, src/auth/cephx/CephxProtocol.h).

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// The monitor side of cephx with one client, from the challenge until the connection closes

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// A source of the keys that decrypt tickets (`KeyStore`, src/auth/Auth.h).

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// Signs the messages of one msgr v1 connection (src/auth/cephx/CephxSessionHandler.cc).

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import Synchronization
 
 /// Chooses the `mon.` key for each connection to another monitor.

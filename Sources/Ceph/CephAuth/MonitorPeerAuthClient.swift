@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// A monitor's ``AuthClient`` for connections to other monitors and to the manager

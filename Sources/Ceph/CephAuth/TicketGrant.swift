@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// A ticket before it is sealed (`CephXSessionAuthInfo`, src/auth/cephx/CephxProtocol.h): the parts for its holder and

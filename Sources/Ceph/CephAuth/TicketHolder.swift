@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// A client's tickets (`CephXTicketManager`, src/auth/cephx/CephxProtocol.cc).

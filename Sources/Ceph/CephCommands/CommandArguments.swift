@@ -1,5 +1,5 @@
+import ByteText
 import CephEncoding
-import CephTypes
 import FoundationEssentials
 
 /// A command's words and arguments, taken from the JSON that clients send.

@@ -1,5 +1,3 @@
-import CephTypes
-
 /// The reason why a command line does not match a signature.
 enum CommandLineMismatch: Error {
     /// The line is meant for another command: a literal word differs or is missing, or required values are.

@@ -1,5 +1,3 @@
-import CephTypes
-
 /// Suggestions for mistyped or incomplete commands.
 extension CommandLineMatcher {
     /// The error message for words that match no command, with a suggestion if there is one.

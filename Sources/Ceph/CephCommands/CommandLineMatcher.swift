@@ -1,4 +1,4 @@
-import CephTypes
+import CephCluster
 
 /// Matches a command line against a cluster's commands, as `ceph` does (src/pybind/ceph_argparse.py), so that
 /// the same words send the same JSON.

@@ -1,5 +1,5 @@
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// The error for a word that is not a valid value of a parameter.
 struct InvalidWord: Error {

@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// The reply to a command: the result, status text and data of `MMonCommandAck`.

@@ -1,5 +1,5 @@
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// A command's words and parameters in Ceph's descriptor grammar (src/common/cmdparse.cc), e.g.
 /// `osd pool create name=pool,type=CephPoolname name=pg_num,type=CephInt,range=0,req=false`.

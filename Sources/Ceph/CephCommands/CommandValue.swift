@@ -1,5 +1,5 @@
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// One argument from the command's JSON (src/common/cmdparse.h: `cmd_vartype`).
 public enum CommandValue: Hashable, Sendable {

@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// The body of one wire message: the contents of its front segment (the payload) and, for a few types, of its

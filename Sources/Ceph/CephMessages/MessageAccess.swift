@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// The peers that may send a message type to a monitor. Each type declares its rule, and the monitor rejects
 /// other senders before acting on the contents. A sender's identity comes from its authenticated cephx key.

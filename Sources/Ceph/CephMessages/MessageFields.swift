@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// `entity_inst_t`: a name and an address, as old messages have them.

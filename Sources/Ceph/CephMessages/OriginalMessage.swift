@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 import NIOCore
 
 /// A message's segments as its sender wrote them.

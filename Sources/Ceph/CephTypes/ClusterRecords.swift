@@ -1,3 +1,7 @@
+import CephCluster
+import CephCommon
+import CephPlacement
+
 /// The record types for monitors, managers, file systems and health.
 enum ClusterRecords {
     static let all: [any CephRecord.Type] = [

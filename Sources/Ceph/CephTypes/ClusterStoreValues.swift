@@ -1,4 +1,7 @@
+import CephCluster
+import CephCommon
 import CephEncoding
+import CephPlacement
 
 /// Maps store keys to record types, for the prefixes of the monmap, the file systems, the managers, health
 /// and the monitor itself.

@@ -1,4 +1,6 @@
+import CephCommon
 import CephEncoding
+import CephPlacement
 
 /// The value at `osd_snap/purged_epoch_EPOCH`: snapshots by pool that were removed from every OSD in that epoch.
 public struct PurgedEpoch: Hashable, Sendable {

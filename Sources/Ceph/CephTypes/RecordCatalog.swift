@@ -1,3 +1,7 @@
+import CephCluster
+import CephCommon
+import CephPlacement
+
 /// Every record type that this library reads and writes.
 public enum RecordCatalog {
     public static let all: [any CephRecord.Type] = [

@@ -1,4 +1,7 @@
+import CephCluster
+import CephCommon
 import CephEncoding
+import CephPlacement
 import NIOCore
 
 /// Maps the keys of a monitor's store to the record types of their values.

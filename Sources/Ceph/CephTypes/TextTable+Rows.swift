@@ -1,3 +1,5 @@
+import CephCommon
+
 extension TextTable {
     /// Aligns rows without headings and without trailing spaces. Columns beyond `alignment` are aligned to the left.
     package static func lines(_ rows: [[String]], alignment: [Alignment]) -> [String] {

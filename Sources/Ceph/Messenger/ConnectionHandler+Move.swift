@@ -2,6 +2,7 @@ import CephEncoding
 import Glibc
 import NIOCore
 import NIOPosix
+import SystemPackage
 import SystemSupport
 
 /// Moves the socket of a newly authenticated peer off the event loop for unauthenticated peers.

@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommon
 import NIOCore
 import Synchronization
 import SystemSupport

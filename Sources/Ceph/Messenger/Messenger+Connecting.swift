@@ -1,6 +1,7 @@
 import CephEncoding
 import NIOCore
 import NIOPosix
+import SystemPackage
 import SystemSupport
 
 // Outgoing connections.

@@ -1,6 +1,6 @@
 import CephAuth
+import CephCommon
 import CephEncoding
-import CephTypes
 import NIOConcurrencyHelpers
 import NIOCore
 import NIOPosix

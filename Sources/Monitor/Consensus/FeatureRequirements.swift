@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import MonitorStore
 
 /// The features that a monitor needs to open this store, and to join this quorum.

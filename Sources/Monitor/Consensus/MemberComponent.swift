@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import MonitorStore
 import NIOCore
 

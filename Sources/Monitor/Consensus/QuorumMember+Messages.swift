@@ -1,6 +1,5 @@
 import CephEncoding
 import CephMessages
-import CephTypes
 
 /// The authenticated monitor that has sent a message. It need not be in the monmap.
 package struct MonitorPeer {

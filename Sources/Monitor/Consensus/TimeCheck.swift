@@ -1,6 +1,6 @@
+import CephCommon
 import CephEncoding
 import CephMessages
-import CephTypes
 
 /// Detects clock skew between the leader and its peons (`Monitor::timecheck_*`). Skew matters because
 /// ceph-mon measures leases by the wall clock, and because operators compare the monitors' logs.

@@ -1,4 +1,4 @@
-import CephTypes
+import Consensus
 
 extension Monitor {
     /// Returns a prefix with the monitor's name, rank and state, such as `mon.a@0(leader) e3 `.

@@ -1,5 +1,7 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import Consensus
+import MonitorServices
 import NIOCore
 
 /// The cluster's release (`release`), which determines the encodings and output formats that its monitors use.

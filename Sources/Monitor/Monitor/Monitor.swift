@@ -1,7 +1,8 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
-@_exported import MonitorServices
+import Consensus
+import MonitorServices
 import MonitorStore
 import NIOCore
 

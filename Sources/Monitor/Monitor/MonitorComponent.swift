@@ -1,4 +1,6 @@
-import CephTypes
+import CephCluster
+import Consensus
+import MonitorServices
 
 /// A part of a ``Monitor`` with one job.
 ///

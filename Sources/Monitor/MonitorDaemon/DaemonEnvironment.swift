@@ -1,8 +1,10 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
 import Dispatch
 import Monitor
+import MonitorServices
 import MonitorStore
 import NIOCore
 import NIOPosix

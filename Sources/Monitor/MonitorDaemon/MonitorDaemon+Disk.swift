@@ -2,6 +2,7 @@ import Monitor
 import MonitorStore
 import NIOCore
 import NIOPosix
+import SystemPackage
 import SystemSupport
 
 /// Monitoring the free space of the store's disk.

@@ -1,11 +1,14 @@
 import CephAuth
+import CephCluster
 import CephEncoding
-import CephTypes
+import Consensus
 import Messenger
 import Monitor
+import MonitorServices
 import MonitorStore
 import NIOCore
 import NIOPosix
+import SystemPackage
 import SystemSupport
 import WebPort
 

@@ -1,6 +1,8 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import Consensus
 import Monitor
+import MonitorServices
 
 /// An authenticated client that sends arbitrary requests.
 package struct HostileClient: Sendable {

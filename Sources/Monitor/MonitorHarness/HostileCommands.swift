@@ -1,6 +1,7 @@
+import CephCommands
 import CephEncoding
-import CephTypes
 import Monitor
+import MonitorServices
 import SeededRandom
 
 /// Generates commands from the command table with hostile arguments: existing names, boundary values, and

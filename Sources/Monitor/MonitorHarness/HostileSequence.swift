@@ -1,7 +1,7 @@
 import CephEncoding
 import CephMessages
-import CephTypes
 import Monitor
+import MonitorServices
 import NIOCore
 import SeededRandom
 

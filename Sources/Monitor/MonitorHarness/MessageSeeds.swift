@@ -1,6 +1,7 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
 import NIOCore
 
 /// Messages as the daemons and clients of ``PreparedCluster`` send them. Hostile clients mutate these seeds.

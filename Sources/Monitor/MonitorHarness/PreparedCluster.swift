@@ -1,6 +1,7 @@
+import CephCommands
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
 import Monitor
 import MonitorStore
 import NIOCore

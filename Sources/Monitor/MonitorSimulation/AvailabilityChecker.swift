@@ -1,6 +1,8 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import Consensus
 import Monitor
+import MonitorServices
 
 /// Polls all monitors once per second: checks that quorum members answer reads, and measures outages.
 final class AvailabilityChecker {

@@ -1,6 +1,5 @@
 import CephEncoding
 import CephMessages
-import CephTypes
 import Monitor
 import MonitorStore
 import NIOCore

@@ -1,7 +1,9 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
 import Monitor
+import MonitorServices
 import NIOCore
 import SeededRandom
 

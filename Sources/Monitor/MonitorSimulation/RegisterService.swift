@@ -1,6 +1,7 @@
+import CephCommands
 import CephEncoding
-import CephTypes
 import Monitor
+import MonitorServices
 import MonitorStore
 import NIOCore
 

@@ -1,7 +1,8 @@
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
 import Monitor
+import MonitorServices
 import NIOCore
 import SeededRandom
 

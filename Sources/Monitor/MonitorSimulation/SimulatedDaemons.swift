@@ -1,6 +1,7 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
 import Monitor
 
 /// Two managers and two MDS daemons that send beacons. The first of each dies, and the monitors must drop it in time.

@@ -1,5 +1,6 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import Consensus
 import Monitor
 
 /// One host: its disk, its clocks, and the process that runs on it, if one does.

@@ -1,7 +1,9 @@
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
+import Consensus
 import Monitor
+import MonitorServices
 import NIOCore
 
 /// An OSD as the monitors see it: it boots, watches its peers, and reports those whose heartbeats are

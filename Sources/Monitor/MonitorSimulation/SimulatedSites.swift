@@ -1,7 +1,9 @@
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
+import Consensus
 import Monitor
+import MonitorServices
 import NIOCore
 
 /// The parts of a stretch cluster besides its monitors: two sites with OSDs and their data, and a manager.

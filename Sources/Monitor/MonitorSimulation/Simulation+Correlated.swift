@@ -1,5 +1,6 @@
-import CephTypes
+import CephCluster
 import Monitor
+import MonitorServices
 import SeededRandom
 
 /// Faults that hit several monitors at once or mislead them, and the comparison with a cluster that does not react.

@@ -1,7 +1,10 @@
+import CephCluster
+import CephCommands
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
 import Monitor
+import MonitorServices
 import SeededRandom
 
 /// Injecting faults, and ending them.

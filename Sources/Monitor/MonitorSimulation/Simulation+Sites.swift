@@ -1,6 +1,9 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
+import Consensus
 import Monitor
+import MonitorServices
 import SeededRandom
 
 /// Losing and restoring the sites of a stretch cluster.

@@ -1,4 +1,6 @@
+import Consensus
 import Monitor
+import MonitorServices
 import SeededRandom
 
 /// A fault to inject in a run, with its time.

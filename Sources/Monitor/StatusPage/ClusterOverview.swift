@@ -1,6 +1,9 @@
+import ByteText
+import CephCommon
 import CephEncoding
-import CephTypes
+import Consensus
 import Monitor
+import MonitorServices
 
 /// The data of the status page, as JSON: one monitor's view of its cluster, with or without a quorum.
 ///

@@ -1,4 +1,5 @@
-import CephTypes
+import CephCommon
+import Consensus
 import Monitor
 
 /// The commit statistics of one sampling interval of a few seconds.

@@ -1,6 +1,8 @@
+import CephCluster
+import CephCommon
 import CephEncoding
-import CephTypes
 import Monitor
+import MonitorServices
 
 /// Elections and health changes as JSON, oldest first. They are extracted from the cluster log, and each log
 /// line is read only once.

@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommon
 
 /// The point in an archive's history that a page shows.
 package struct PictureMoment: Sendable {

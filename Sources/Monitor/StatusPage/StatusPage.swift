@@ -1,3 +1,4 @@
+import ByteText
 import CephEncoding
 
 /// A self-contained HTML page for both a running monitor, which it polls every few seconds, and an offline store.

@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 import Monitor
 
 /// Runs a plan's steps on a sandboxed monitor, and assesses the cluster's state after each of them.

@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 import StatusPage
 import StoreAnalysis
 

@@ -1,5 +1,6 @@
+import ByteText
+import CephCommon
 import CephEncoding
-import CephTypes
 import StatusPage
 
 /// The follower's metrics in Prometheus's text format.

@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommon
 
 /// Derives the cluster's health over time from its log.
 struct HealthTimeline: Sendable {

@@ -1,5 +1,5 @@
+import ByteText
 import CephEncoding
-import CephTypes
 import MonitorStore
 import NIOCore
 import StoreAnalysis

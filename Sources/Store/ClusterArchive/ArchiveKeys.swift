@@ -1,4 +1,4 @@
-import CephTypes
+import CephCluster
 import MonitorStore
 import NIOCore
 import SystemSupport

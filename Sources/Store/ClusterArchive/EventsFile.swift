@@ -1,4 +1,3 @@
-import CephTypes
 import MonitorStore
 import NIOCore
 import StoreAnalysis

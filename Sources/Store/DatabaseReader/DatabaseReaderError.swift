@@ -1,3 +1,4 @@
+import SystemPackage
 import SystemSupport
 
 /// An error in reading a database directory, with its file and offset.

@@ -1,4 +1,5 @@
 import Glibc
+import SystemPackage
 import SystemSupport
 
 /// Linux's `O_NOATIME`, which Swift's Glibc module does not export. The value is that of every

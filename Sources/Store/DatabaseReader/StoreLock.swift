@@ -1,5 +1,6 @@
 import Glibc
 import Synchronization
+import SystemPackage
 import SystemSupport
 
 /// Reports whether a writer holds a store's LOCK file, without locking anything.

@@ -1,6 +1,7 @@
 import DatabaseReader
 import Glibc
 import Synchronization
+import SystemPackage
 import SystemSupport
 
 /// The lock that every writer of a LevelDB directory holds. It is released when this object is destroyed.

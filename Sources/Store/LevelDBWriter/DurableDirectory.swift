@@ -1,3 +1,4 @@
+import SystemPackage
 import SystemSupport
 
 /// A failed system call while writing files, or an entry that LevelDB cannot store.

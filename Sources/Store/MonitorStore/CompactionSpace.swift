@@ -1,5 +1,6 @@
-import CephTypes
+import CephCommon
 import Synchronization
+import SystemPackage
 import SystemSupport
 
 /// The disk space that a database's compactions may use, and whether one has recently lacked it.

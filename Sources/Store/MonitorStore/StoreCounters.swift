@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommon
 
 /// Ceph's counters for an open store (src/kv/LevelDBStore.cc, RocksDBStore.cc).
 public final class StoreCounters: Sendable {

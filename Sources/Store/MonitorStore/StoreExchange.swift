@@ -1,6 +1,7 @@
 import CLinux
 import DatabaseReader
 import LevelDBWriter
+import SystemPackage
 import SystemSupport
 
 #if canImport(Glibc)

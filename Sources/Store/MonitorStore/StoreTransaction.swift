@@ -1,5 +1,5 @@
+import CephCommon
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// `MonitorDBStore::Transaction`: changes of a store that are applied together. Paxos agrees on the bytes

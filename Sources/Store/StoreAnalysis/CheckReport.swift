@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommon
 import MonitorStore
 
 /// The findings of a check, and how much of the store it covered.

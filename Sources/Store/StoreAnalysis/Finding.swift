@@ -1,5 +1,5 @@
+import ByteText
 import CephEncoding
-import CephTypes
 import MonitorStore
 
 /// A problem or observation that a check reports.

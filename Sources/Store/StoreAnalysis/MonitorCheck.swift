@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import MonitorStore
 
 // Checks of the per-monitor keys, which Paxos does not replicate (src/mon/Monitor.cc, `preinit`,

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import MonitorStore
 
 /// Recognizes a store of a Ceph release that is newer than any that this tool supports.

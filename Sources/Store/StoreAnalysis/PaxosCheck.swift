@@ -1,4 +1,3 @@
-import CephTypes
 import MonitorStore
 
 // Checks of the Paxos log. It has one transaction for each version from `first_committed` to

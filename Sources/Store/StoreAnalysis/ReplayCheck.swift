@@ -1,4 +1,4 @@
-import CephTypes
+import CephPlacement
 import MonitorStore
 import NIOCore
 

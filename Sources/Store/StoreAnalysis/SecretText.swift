@@ -1,4 +1,4 @@
-import CephTypes
+import CephCluster
 
 /// Masks secrets that the store contains, but that must not be shown.
 package enum SecretText {

@@ -1,4 +1,3 @@
-import CephTypes
 import MonitorStore
 
 // Checks of the Paxos services. Each has one value for each version from `first_committed` to

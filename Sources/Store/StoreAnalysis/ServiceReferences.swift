@@ -1,5 +1,6 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// The references from the state of one service to that of another. A recovery or repair may combine states of different ages.
 struct ServiceReferences {

@@ -1,4 +1,3 @@
-import CephTypes
 import MonitorStore
 
 /// A Paxos service that keeps its versions in the store.

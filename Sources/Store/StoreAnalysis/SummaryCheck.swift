@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import MonitorStore
 
 // Checks of the log summaries and the auth database. Each full version must equal the previous one with the

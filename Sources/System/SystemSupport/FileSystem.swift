@@ -1,5 +1,6 @@
 import ByteText
 import Glibc
+import SystemPackage
 
 /// Operations on files and directories by path. Only `replace`, `sync` and `syncDirectory` make anything
 /// durable.

@@ -1,5 +1,6 @@
 import ByteText
 import Glibc
+import SystemPackage
 
 /// The settings with which to start a program (`posix_spawn`).
 package struct Spawn: Sendable {

@@ -1,6 +1,6 @@
 import Glibc
 
-@_exported import struct SystemPackage.Errno
+import SystemPackage
 
 extension Errno {
     /// The calling thread's `errno`. Read it directly after the failed call. Its `description` is the text of

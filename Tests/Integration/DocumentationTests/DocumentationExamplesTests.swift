@@ -1,4 +1,7 @@
+import CephCluster
+import CephCommon
 import CephEncoding
+import CephPlacement
 import CephTypes
 import DatabaseReader
 import Foundation

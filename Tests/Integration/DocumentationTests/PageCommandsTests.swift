@@ -1,4 +1,4 @@
-import CephTypes
+import CephCluster
 import Foundation
 import TestSupport
 import Testing

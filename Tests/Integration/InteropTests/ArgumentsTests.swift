@@ -1,4 +1,5 @@
 import Foundation
+import MonitorServices
 import TestSupport
 import Testing
 

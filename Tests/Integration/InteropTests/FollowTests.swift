@@ -1,6 +1,6 @@
 import CephEncoding
-import CephTypes
 import ClusterArchive
+import Consensus
 import Foundation
 import Messenger
 import Monitor

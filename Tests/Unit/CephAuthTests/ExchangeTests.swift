@@ -1,6 +1,6 @@
 import CephAuth
+import CephCluster
 import CephEncoding
-import CephTypes
 import NIOCore
 import Synchronization
 import Testing

@@ -1,6 +1,6 @@
 import CephAuth
+import CephCluster
 import CephEncoding
-import CephTypes
 import Foundation
 import NIOCore
 import TestSupport

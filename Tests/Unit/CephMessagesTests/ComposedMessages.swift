@@ -1,6 +1,7 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
 import NIOCore
 
 /// Messages that no recording has, because 16.2's programs send them rarely or never.

@@ -1,6 +1,5 @@
 import CephEncoding
 import CephMessages
-import CephTypes
 import NIOCore
 import Testing
 

@@ -1,5 +1,5 @@
 import CephCommands
-import CephTypes
+import CephPlacement
 import ClusterClient
 import Testing
 

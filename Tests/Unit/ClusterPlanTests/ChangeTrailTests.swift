@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 import Monitor
 import MonitorStore
 import NIOCore

@@ -1,7 +1,9 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import CephPlacement
 import Foundation
 import Monitor
+import MonitorServices
 import MonitorStore
 import NIOCore
 import TestSupport

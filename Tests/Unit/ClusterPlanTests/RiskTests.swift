@@ -1,6 +1,8 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import CephPlacement
 import Monitor
+import MonitorServices
 import Testing
 
 @testable import ClusterPlan

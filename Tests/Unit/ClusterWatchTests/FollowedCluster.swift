@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 import ClusterArchive
 import ClusterWatch
 import Monitor

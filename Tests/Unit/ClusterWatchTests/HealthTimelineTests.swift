@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommon
 import Testing
 
 @testable import ClusterWatch

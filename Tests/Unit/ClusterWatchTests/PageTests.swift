@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import ClusterArchive
 import Foundation
 import NIOPosix

@@ -1,5 +1,5 @@
 import CephAuth
-import CephTypes
+import CephCommon
 import Testing
 
 @testable import Messenger

@@ -1,7 +1,7 @@
 import CephAuth
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
 import Foundation
 import NIOCore
 import TestSupport

@@ -1,7 +1,8 @@
 import CephAuth
+import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
-import CephTypes
 import NIOConcurrencyHelpers
 import NIOCore
 import NIOPosix

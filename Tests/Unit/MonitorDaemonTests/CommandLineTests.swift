@@ -1,4 +1,3 @@
-import CephTypes
 import Foundation
 import TestSupport
 import Testing

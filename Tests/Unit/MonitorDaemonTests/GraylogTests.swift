@@ -1,6 +1,6 @@
 import CZlib
+import CephCluster
 import CephEncoding
-import CephTypes
 import Foundation
 import Glibc
 import Monitor

@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 import Foundation
 import MonitorStore
 import TestSupport

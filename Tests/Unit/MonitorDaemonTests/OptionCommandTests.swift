@@ -1,7 +1,10 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
+import Consensus
 import Foundation
 import Monitor
+import MonitorServices
 import TestSupport
 import Testing
 

@@ -1,5 +1,5 @@
+import CephCommon
 import CephEncoding
-import CephTypes
 import Foundation
 import MonitorStore
 import NIOCore

@@ -1,4 +1,5 @@
 import CephEncoding
+import CephPlacement
 import CephTypes
 import Foundation
 import MonitorStore

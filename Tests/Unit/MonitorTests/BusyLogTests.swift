@@ -1,4 +1,3 @@
-import CephTypes
 import Testing
 
 @testable import CephCommands

@@ -1,7 +1,8 @@
 import CephAuth
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
 import NIOCore
 import Testing
 

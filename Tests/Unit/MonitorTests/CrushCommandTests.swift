@@ -1,4 +1,3 @@
-import CephTypes
 import NIOCore
 import Testing
 

@@ -1,6 +1,8 @@
+import CephCommon
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
+import Consensus
 import Testing
 
 @testable import CephCommands

@@ -1,5 +1,6 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import Consensus
 import MonitorStore
 import NIOCore
 import Testing

@@ -1,6 +1,8 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
+import Consensus
 import NIOCore
 import Testing
 

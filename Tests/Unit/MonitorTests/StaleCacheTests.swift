@@ -1,6 +1,7 @@
+import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
-import CephTypes
 import MonitorHarness
 import MonitorStore
 import NIOCore

@@ -1,4 +1,3 @@
-import CephTypes
 import DamagedStores
 import StoreAnalysis
 import TestSupport

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 import DamagedStores
 import MonitorStore
 import NIOCore

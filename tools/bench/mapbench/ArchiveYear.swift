@@ -1,10 +1,13 @@
 import ArgumentParser
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
 import ClusterArchive
+import Consensus
 import Monitor
 import MonitorHarness
+import MonitorServices
 import MonitorStore
 import NIOCore
 import SeededRandom

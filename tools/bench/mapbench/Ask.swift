@@ -1,6 +1,6 @@
 import ArgumentParser
 import CephEncoding
-import CephTypes
+import CephPlacement
 import Monitor
 import MonitorHarness
 import MonitorStore

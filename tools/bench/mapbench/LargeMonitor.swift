@@ -1,5 +1,6 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import CephPlacement
 import Monitor
 import MonitorHarness
 import MonitorStore

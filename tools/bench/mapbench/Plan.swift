@@ -1,6 +1,6 @@
 import ArgumentParser
 import CephEncoding
-import CephTypes
+import CephPlacement
 import ClusterPlan
 import Foundation
 

@@ -1,7 +1,11 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
+import Consensus
 import Monitor
 import MonitorHarness
+import MonitorServices
 import MonitorStore
 import NIOCore
 

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// The hardware of a simulated cluster: ten racks of equal hosts.
 struct FleetLayout {

@@ -1,6 +1,7 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
 import Messenger
 
 /// An OSD without data: it boots, peers, reports failures and logs, with the messages that ceph-osd sends to its monitor.

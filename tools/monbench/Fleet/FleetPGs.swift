@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// The placement of all PGs, and the backfills in progress.
 struct FleetPGs {

@@ -1,6 +1,6 @@
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
 
 /// The events that `monbench fleet` measures.
 enum FleetScenario: String, CaseIterable, Encodable {

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// Fills an empty cluster with running OSDs that hold 100 PG replicas each.

@@ -1,6 +1,7 @@
 import ArgumentParser
+import CephCommands
 import CephEncoding
-import CephTypes
+import Consensus
 import FoundationEssentials
 import Monitor
 import MonitorStore

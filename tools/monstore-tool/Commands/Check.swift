@@ -1,5 +1,6 @@
 import ArgumentParser
-import CephTypes
+import CephCommon
+import Consensus
 import FoundationEssentials
 import Monitor
 import MonitorStore

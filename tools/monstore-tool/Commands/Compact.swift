@@ -1,5 +1,5 @@
 import ArgumentParser
-import CephTypes
+import CephCommon
 import MonitorStore
 import SystemSupport
 

@@ -1,7 +1,8 @@
 import ArgumentParser
+import CephCommon
 import CephEncoding
-import CephTypes
 import ClusterRecovery
+import Consensus
 import FoundationEssentials
 import MonitorStore
 import StoreAnalysis

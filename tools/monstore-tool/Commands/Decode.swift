@@ -1,4 +1,5 @@
 import ArgumentParser
+import CephCommon
 import CephEncoding
 import CephTypes
 import FoundationEssentials

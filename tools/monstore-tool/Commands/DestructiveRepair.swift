@@ -1,5 +1,4 @@
 import ArgumentParser
-import CephTypes
 import MonitorStore
 import SystemSupport
 

@@ -1,6 +1,7 @@
 import ArgumentParser
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 import FoundationEssentials
 import MonitorStore
 import NIOCore

@@ -1,6 +1,7 @@
 import ArgumentParser
+import CephCluster
+import CephCommon
 import CephEncoding
-import CephTypes
 import ClusterArchive
 import MonitorStore
 import StoreAnalysis

@@ -1,4 +1,6 @@
 import ArgumentParser
+import ByteText
+import CephCluster
 import CephEncoding
 import CephTypes
 import ClusterRecovery

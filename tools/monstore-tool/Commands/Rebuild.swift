@@ -1,7 +1,9 @@
 import ArgumentParser
+import CephCluster
 import CephEncoding
-import CephTypes
+import CephPlacement
 import ClusterRecovery
+import Consensus
 import Messenger
 import MonitorStore
 import NIOCore

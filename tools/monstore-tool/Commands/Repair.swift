@@ -1,7 +1,9 @@
 import ArgumentParser
+import ByteText
+import CephCluster
 import CephEncoding
-import CephTypes
 import ClusterRecovery
+import Consensus
 import Monitor
 import MonitorStore
 import StoreAnalysis

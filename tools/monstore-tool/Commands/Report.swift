@@ -1,6 +1,6 @@
 import ArgumentParser
+import CephCluster
 import CephEncoding
-import CephTypes
 import ClusterRecovery
 import ClusterWatch
 import FoundationEssentials

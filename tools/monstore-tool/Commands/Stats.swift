@@ -1,5 +1,4 @@
 import ArgumentParser
-import CephTypes
 
 /// `stats`
 struct Stats: ParsableCommand {

@@ -1,7 +1,9 @@
 import ArgumentParser
+import ByteText
+import CephCommon
 import CephEncoding
-import CephTypes
 import ClusterRecovery
+import Consensus
 import DatabaseReader
 import MonitorStore
 import StoreAnalysis

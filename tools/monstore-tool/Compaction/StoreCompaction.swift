@@ -1,6 +1,8 @@
+import ByteText
+import CephCommon
 import CephEncoding
-import CephTypes
 import MonitorStore
+import SystemPackage
 import SystemSupport
 
 /// Compacts a closed store in the first way that fits its disk: as a copy next to the old files, as a copy through

@@ -1,5 +1,4 @@
 import ArgumentParser
-import CephTypes
 import FoundationEssentials
 import Monitor
 import MonitorStore

@@ -1,6 +1,5 @@
 import ArgumentParser
 import CephEncoding
-import CephTypes
 import ClusterRecovery
 import StoreAnalysis
 import SystemSupport

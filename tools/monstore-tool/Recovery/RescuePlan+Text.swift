@@ -1,4 +1,3 @@
-import CephTypes
 import ClusterRecovery
 import StoreAnalysis
 

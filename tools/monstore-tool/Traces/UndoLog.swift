@@ -1,4 +1,5 @@
 import ArgumentParser
+import ByteText
 import CephEncoding
 import FoundationEssentials
 import MonitorStore

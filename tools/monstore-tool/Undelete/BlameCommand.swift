@@ -1,5 +1,4 @@
 import ArgumentParser
-import CephTypes
 import ClusterRecovery
 import StoreAnalysis
 import SystemSupport

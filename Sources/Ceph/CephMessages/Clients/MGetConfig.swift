@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// Requests the configuration options that apply to the named entity (src/messages/MGetConfig.h).
 public struct MGetConfig: CephMessage, Equatable {

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// The reply to ``MGetPoolStats`` (src/messages/MGetPoolStatsReply.h).
 public struct MGetPoolStatsReply: PaxosServiceMessage, Equatable {

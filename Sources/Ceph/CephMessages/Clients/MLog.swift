@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// Entries for the cluster log (src/messages/MLog.h).
 public struct MLog: PaxosServiceMessage, Equatable {

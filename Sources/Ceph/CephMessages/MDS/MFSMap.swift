@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// All file systems, for managers and others that subscribed to `fsmap` (src/messages/MFSMap.h).
 public struct MFSMap: CephMessage, Equatable {

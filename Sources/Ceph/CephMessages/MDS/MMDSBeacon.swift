@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// An MDS's periodic report of its state (src/messages/MMDSBeacon.h). The monitor acknowledges it with the
 /// same message type. ``PaxosServiceHeader/version`` is the sender's map epoch.

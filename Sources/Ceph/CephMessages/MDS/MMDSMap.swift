@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// The map of one file system, for its clients and MDS daemons (src/messages/MMDSMap.h).

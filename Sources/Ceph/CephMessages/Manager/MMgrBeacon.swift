@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// A manager's periodic report of its state (src/messages/MMgrBeacon.h).
 public struct MMgrBeacon: PaxosServiceMessage, Equatable {

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// The mgrmap, which names the active manager, sent to its subscribers (src/messages/MMgrMap.h).
 public struct MMgrMap: CephMessage, Equatable {

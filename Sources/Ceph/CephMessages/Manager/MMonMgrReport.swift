@@ -1,5 +1,6 @@
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 import NIOCore
 
 /// The manager's summary of the cluster's statistics (src/messages/MMonMgrReport.h). The data segment is an

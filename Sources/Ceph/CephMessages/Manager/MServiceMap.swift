@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// The map of service daemons, such as RGW and rbd-mirror, sent to its subscribers
 /// (src/messages/MServiceMap.h).

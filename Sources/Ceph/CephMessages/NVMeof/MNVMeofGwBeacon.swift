@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// An NVMe-oF gateway's periodic report of its state (src/messages/MNVMeofGwBeacon.h).
 public struct MNVMeofGwBeacon: PaxosServiceMessage, Equatable {

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// The ANA groups that a gateway serves, sent to that gateway (src/messages/MNVMeofGwMap.h). An empty map
 /// makes the gateway exit.

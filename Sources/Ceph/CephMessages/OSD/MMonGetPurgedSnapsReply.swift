@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// The reply to ``MMonGetPurgedSnaps`` (src/messages/MMonGetPurgedSnapsReply.h).
 public struct MMonGetPurgedSnapsReply: PaxosServiceMessage, Equatable {

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// An OSD's periodic liveness report to the monitors, since Luminous (src/messages/MOSDBeacon.h).
 public struct MOSDBeacon: PaxosServiceMessage, Equatable {

@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 
 /// An OSD's request to be marked up (src/messages/MOSDBoot.h).
 public struct MOSDBoot: PaxosServiceMessage, Equatable {

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// An OSD's report that its disk is nearly full, full, or no longer full (src/messages/MOSDFull.h).
 public struct MOSDFull: PaxosServiceMessage, Equatable {

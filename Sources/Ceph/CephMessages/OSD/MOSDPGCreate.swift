@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Instructs an OSD older than Mimic to create PGs (src/messages/MOSDPGCreate.h).
 public struct MOSDPGCreate: CephMessage, Equatable {

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Instructs an OSD to create PGs (src/messages/MOSDPGCreate2.h).
 public struct MOSDPGCreate2: CephMessage, Equatable {

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// An OSD's report that it has created a PG, so the monitor can stop requesting it
 /// (src/messages/MOSDPGCreated.h).

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// An OSD's report on whether the two PGs of a merge are quiesced and ready
 /// (src/messages/MOSDPGReadyToMerge.h).

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// An OSD's request for pg_temp mappings, which temporarily override the acting set that CRUSH gives a PG
 /// (src/messages/MOSDPGTemp.h).

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// An OSD's statistics for its PGs and itself. They go to the manager, and before Luminous went to the
 /// monitors (src/messages/MPGStats.h).

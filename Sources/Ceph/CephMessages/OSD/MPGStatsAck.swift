@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// The reply to ``MPGStats`` (src/messages/MPGStatsAck.h).
 public struct MPGStatsAck: CephMessage, Equatable {

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// The state that an OSD stores about itself on disk, and sends when it boots (src/osd/osd_types.h).
 ///

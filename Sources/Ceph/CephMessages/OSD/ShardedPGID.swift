@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// `spg_t`: a placement group, and which shard of it in an erasure-coded pool (src/osd/osd_types.h).
 public struct ShardedPGID: Hashable, Sendable {

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// A client's message that a peon forwards to the leader, with the client's identity and caps for
 /// authorization (src/messages/MForward.h).

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// The usage of the sender's data directory, sent by monitors before Luminous (src/messages/MMonHealth.h).
 public struct MMonHealth: CephMessage, Equatable {

@@ -1,5 +1,5 @@
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// A monitor's own health checks, reported to the leader (src/messages/MMonHealthChecks.h).
 public struct MMonHealthChecks: PaxosServiceMessage, Equatable {

@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// A probe for other monitors, or the reply to one. A monitor probes before it joins a quorum or calls an

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// The leader's request for checksums of a peon's store, or the peon's result (src/messages/MMonScrub.h).
 public struct MMonScrub: CephMessage, Equatable {

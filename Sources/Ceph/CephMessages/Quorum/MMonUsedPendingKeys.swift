@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// A peon's report to the leader of clients that have used their pending keys, which then replace their old
 /// keys (src/messages/MMonUsedPendingKeys.h); since 17.2.

@@ -1,3 +1,4 @@
+import CephCluster
 import CephEncoding
 
 /// A setting of a file system. `fs set`, `history`, `blame` and `undelete` share these declarations.

@@ -1,4 +1,5 @@
 import CephEncoding
+import CephPlacement
 
 extension OSDMapFlags {
     /// The flags that `osd set` and `osd unset` switch, by their names in these commands.

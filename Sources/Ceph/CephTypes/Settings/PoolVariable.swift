@@ -1,4 +1,6 @@
+import CephCommon
 import CephEncoding
+import CephPlacement
 
 /// A setting of a pool. `osd pool get`, `osd pool set`, `history`, `blame` and `undelete` share these declarations.
 package struct PoolVariable: Sendable {

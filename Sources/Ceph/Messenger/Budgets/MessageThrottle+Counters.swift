@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommon
 
 extension MessageThrottle {
     /// The group `throttle-…` (src/common/Throttle.cc). The counters of `take`, which exceeds the limit, and of

@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommon
 
 /// Counts the messages that are queued on lossy connections, or buffered by their sockets.
 final class OutgoingBudget: Sendable {

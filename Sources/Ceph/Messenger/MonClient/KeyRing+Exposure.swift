@@ -1,5 +1,6 @@
+import ByteText
+import CephCluster
 import CephEncoding
-import CephTypes
 import SystemSupport
 
 extension KeyRing {

@@ -1,7 +1,6 @@
 import CephAuth
 import CephEncoding
 import CephMessages
-import CephTypes
 import NIOConcurrencyHelpers
 import NIOCore
 

@@ -1,6 +1,6 @@
 import CLinux
+import CephCluster
 import CephEncoding
-import CephTypes
 
 extension MonHost {
     /// The monitors in the records `_ceph-mon._tcp` (`MonMap::init_with_dns_srv`); none if there are no such records.

@@ -1,6 +1,6 @@
 import CephAuth
+import CephCluster
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// Selects the connections to compress (Ceph 17 and later; src/msg/compressor_registry.cc). Only connections

@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 
 /// Moves the monitor into an election, and out of it as leader or peon. The ``Elector`` runs the election itself.
 package final class ElectionCoordinator: MemberComponent {

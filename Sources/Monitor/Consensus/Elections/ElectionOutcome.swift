@@ -1,4 +1,4 @@
-import CephTypes
+import CephCluster
 
 /// The quorum that an election has formed.
 struct ElectionOutcome {

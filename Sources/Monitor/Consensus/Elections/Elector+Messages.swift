@@ -1,6 +1,5 @@
 import CephEncoding
 import CephMessages
-import CephTypes
 
 // Builds election messages, and holds them back until their epoch is durable.
 

@@ -1,6 +1,6 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
 import NIOCore
 
 /// How a monitor responds to a proposal under each election strategy (`ElectionLogic::propose_*_handler`).

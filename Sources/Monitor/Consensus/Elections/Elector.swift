@@ -1,6 +1,6 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
 import NIOCore
 
 /// Elects the leader (src/mon/Elector.h, src/mon/ElectionLogic.h).

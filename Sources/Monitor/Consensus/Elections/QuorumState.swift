@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 
 /// The quorum that the last election formed.
 package struct QuorumState {

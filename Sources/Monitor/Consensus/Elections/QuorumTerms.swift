@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// The features, release and metadata that a monitor reported with its vote.
 struct Voter {

@@ -1,6 +1,6 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
 import MonitorStore
 
 /// The clocks, store and network of a quorum member. All calls and callbacks happen on the thread that owns the member.

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// The options that consensus reads, in the types that it needs. Each is looked up when it is first
 /// read. A monitor replaces this object whenever its options change.

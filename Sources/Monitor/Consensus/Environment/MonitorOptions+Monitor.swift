@@ -1,4 +1,4 @@
-import CephTypes
+import CephCluster
 
 extension MonitorOptions {
     private static let standard = MonitorOptions(monitor: .init(name: AuthEntityName(.mon, "")))

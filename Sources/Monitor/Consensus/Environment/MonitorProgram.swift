@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// The monitor implementation as its peers see it. Simulations also model the ceph-mon of each release.
 public struct MonitorProgram: Hashable, Sendable {

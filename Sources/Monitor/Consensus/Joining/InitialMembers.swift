@@ -1,6 +1,6 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
 
 /// Edits a new cluster's monmap (epoch 0) until the first quorum commits it.
 struct InitialMembers: MemberComponent {

@@ -1,6 +1,6 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
 
 /// This monitor's entry in the monmap: its rank, name and addresses.
 package final class OwnMonMapEntry: MemberComponent {

@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 
 /// The result of probing another monitor.
 public enum ProbeResult: Hashable, Sendable {

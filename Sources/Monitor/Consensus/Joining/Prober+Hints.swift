@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 
 /// Additional peers to probe while there is no quorum (`Monitor::_add_bootstrap_peer_hint`).
 extension Prober {

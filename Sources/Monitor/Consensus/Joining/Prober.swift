@@ -1,6 +1,6 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
 import NIOCore
 
 /// Probing, the phase between startup and an election: finds out which monitors are up, which versions their

@@ -1,6 +1,6 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
 import MonitorStore
 
 /// Chooses the peer from which a monitor with a corrupt store may copy a new one.

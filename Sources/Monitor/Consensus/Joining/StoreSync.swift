@@ -1,6 +1,6 @@
+import CephCommon
 import CephEncoding
 import CephMessages
-import CephTypes
 import MonitorStore
 import NIOCore
 

@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommon
 
 /// How far a store sync has come. The provider does not announce the total.
 struct SyncProgress {

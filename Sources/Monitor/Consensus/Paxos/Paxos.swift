@@ -1,6 +1,5 @@
 import CephEncoding
 import CephMessages
-import CephTypes
 import MonitorStore
 import NIOCore
 

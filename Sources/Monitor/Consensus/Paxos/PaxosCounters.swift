@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommon
 import MonitorStore
 
 /// Ceph's counters under `paxos` in `perf dump` (src/mon/Paxos.cc).

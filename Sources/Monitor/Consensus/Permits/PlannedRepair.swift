@@ -1,5 +1,3 @@
-import CephTypes
-
 /// Replaces a store that the monitor can still run on, once the quorum permits it.
 final class PlannedRepair: MemberComponent {
     /// The pause after a repair that found no intact provider.

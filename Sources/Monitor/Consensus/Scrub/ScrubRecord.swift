@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 import MonitorStore
 
 /// The outcome of the last scrub. It is committed through Paxos, so every later leader knows it.

@@ -1,6 +1,6 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
 import MonitorStore
 
 /// The progress of one scrub on the leader: the current part, and the members' results for it.

@@ -1,4 +1,4 @@
-import CephTypes
+import CephCluster
 
 /// Compares the members' results over a whole scrub, and decides whose stores are provably wrong.
 struct ScrubTally {

@@ -1,6 +1,6 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
 import MonitorStore
 
 /// Compares the stores of the quorum's members, one part at a time.

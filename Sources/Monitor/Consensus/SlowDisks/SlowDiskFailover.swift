@@ -1,4 +1,3 @@
-import CephTypes
 import MonitorStore
 
 /// Takes this monitor out of the quorum while its disk is stalled or far slower than those of a majority,

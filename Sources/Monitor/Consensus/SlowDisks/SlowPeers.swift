@@ -1,5 +1,3 @@
-import CephTypes
-
 /// The healthy monitors' side of ``SlowDiskFailover``: reports this disk's speed to a peer that suspects its
 /// own, and tracks the peers that have left.
 final class SlowPeers: MemberComponent {

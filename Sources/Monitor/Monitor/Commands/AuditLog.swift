@@ -1,6 +1,8 @@
+import CephCluster
+import CephCommands
 import CephEncoding
 import CephMessages
-import CephTypes
+import MonitorServices
 
 /// Writes commands and their senders to the `audit` channel of the cluster log.
 struct AuditLog: MonitorComponent {

@@ -1,6 +1,8 @@
+import CephCommands
+import CephCommon
 import CephEncoding
 import CephMessages
-import CephTypes
+import MonitorServices
 import NIOCore
 
 /// Routes a command to its handler (`Monitor::handle_command`).

@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
+import MonitorServices
 
 /// The commands that a cluster has beyond the table of its release, because of what the monitor observes in it.
 struct CommandExtras: Equatable, Sendable {

@@ -1,5 +1,8 @@
+import CephCluster
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
+import MonitorServices
 
 /// A monitor's commands at one release: the entries of ``CommandTable`` that have a handler.
 public struct CommandRegistry: Sendable {

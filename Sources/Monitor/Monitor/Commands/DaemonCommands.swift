@@ -1,5 +1,8 @@
+import CephCluster
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
+import MonitorServices
 import NIOCore
 
 /// Commands that list daemons, their hosts and their versions.

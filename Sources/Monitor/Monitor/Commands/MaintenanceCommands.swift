@@ -1,5 +1,7 @@
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
+import MonitorServices
 import NIOCore
 
 /// Commands that concern a single monitor.

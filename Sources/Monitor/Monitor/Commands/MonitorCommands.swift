@@ -1,4 +1,5 @@
-import CephTypes
+import CephCommands
+import MonitorServices
 import NIOCore
 
 /// Commands that the monitor handles without a service.

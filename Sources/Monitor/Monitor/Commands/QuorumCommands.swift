@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import MonitorServices
 import NIOCore
 
 /// Commands about monitors that need no service.

@@ -1,5 +1,7 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import Consensus
+import MonitorServices
 import MonitorStore
 import NIOCore
 

@@ -1,6 +1,8 @@
+import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
-import CephTypes
+import MonitorServices
 
 /// Writes the output of `ceph status` (`Monitor::get_cluster_status`), `quorum_status`, `mon_status` and
 /// `time-sync-status`.

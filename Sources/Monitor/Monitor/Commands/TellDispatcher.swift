@@ -1,6 +1,7 @@
+import CephCommands
 import CephEncoding
 import CephMessages
-import CephTypes
+import MonitorServices
 import NIOCore
 
 /// Executes an admin socket or `tell` command in this process, and calls `done` with the reply.

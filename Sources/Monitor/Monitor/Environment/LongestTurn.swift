@@ -1,5 +1,3 @@
-import CephTypes
-
 /// Tracks the longest turn of the last one to two minutes. Every message that arrives during a turn waits for
 /// it.
 struct LongestTurn {

@@ -1,6 +1,8 @@
+import CephCluster
+import CephCommands
 import CephEncoding
 import CephMessages
-import CephTypes
+import MonitorServices
 import NIOCore
 
 /// A client's command that the manager executes.

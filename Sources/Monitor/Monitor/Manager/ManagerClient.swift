@@ -1,6 +1,10 @@
+import CephCluster
+import CephCommands
+import CephCommon
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
+import MonitorServices
 import NIOCore
 
 /// The monitor's own session with the active manager (src/mgr/MgrClient.cc). It carries reports of the

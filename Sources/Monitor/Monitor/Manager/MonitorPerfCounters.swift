@@ -1,4 +1,5 @@
-import CephTypes
+import CephCommon
+import CephPlacement
 
 /// The monitor's own counters, and those of the cluster while it is in a quorum (src/mon/Monitor.cc).
 struct MonitorPerfCounters: MonitorComponent {

@@ -1,5 +1,8 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
+import Consensus
+import MonitorServices
 import MonitorStore
 import NIOCore
 

@@ -1,5 +1,9 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
+import Consensus
+import MonitorServices
 import MonitorStore
 import NIOCore
 

@@ -1,6 +1,8 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
+import MonitorServices
 import MonitorStore
 
 /// An inert environment: the store is read-only, no time passes, and there are no peers. It is used to answer

@@ -1,6 +1,8 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
+import MonitorServices
 import MonitorStore
 
 /// The environment of a ``MonitorSandbox``: writes stay in memory, messages are dropped, and time passes only on

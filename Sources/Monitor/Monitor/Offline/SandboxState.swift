@@ -1,5 +1,8 @@
+import CephCluster
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
+import MonitorServices
 import NIOCore
 
 /// The committed state of a ``MonitorSandbox`` at one moment.

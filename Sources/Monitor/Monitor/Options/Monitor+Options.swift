@@ -1,4 +1,5 @@
-import CephTypes
+import CephCluster
+import MonitorServices
 
 extension Monitor {
     /// Changes options of the running monitor, and updates the values derived from them.

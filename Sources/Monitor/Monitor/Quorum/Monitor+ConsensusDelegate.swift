@@ -1,6 +1,8 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
+import MonitorServices
 import MonitorStore
 import NIOCore
 

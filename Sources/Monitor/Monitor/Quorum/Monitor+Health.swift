@@ -1,5 +1,6 @@
+import CephCommon
 import CephEncoding
-import CephTypes
+import Consensus
 
 /// The health checks that need the state of consensus or of the sessions.
 extension Monitor {

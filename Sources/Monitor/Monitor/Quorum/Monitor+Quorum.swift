@@ -1,5 +1,8 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
+import Consensus
+import MonitorServices
 
 /// The quorum's state, and the inputs that affect it.
 extension Monitor {

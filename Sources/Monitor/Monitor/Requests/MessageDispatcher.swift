@@ -1,6 +1,7 @@
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
+import MonitorServices
 import NIOCore
 
 /// Checks that a sender may send a message, and passes the message to the component or service that handles it.

@@ -1,6 +1,8 @@
+import CephCommands
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
+import MonitorServices
 import NIOCore
 
 /// Receiving requests and sending replies.

@@ -1,6 +1,7 @@
+import CephCommands
 import CephEncoding
 import CephMessages
-import CephTypes
+import MonitorServices
 import MonitorStore
 import NIOCore
 

@@ -1,5 +1,7 @@
+import CephCommands
 import CephMessages
-import CephTypes
+import Consensus
+import MonitorServices
 
 /// The single path by which a message or command reaches its service and its reply reaches the sender.
 ///

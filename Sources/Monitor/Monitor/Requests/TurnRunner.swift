@@ -1,4 +1,6 @@
+import Consensus
 import DequeModule
+import MonitorServices
 
 /// Runs turns. A turn handles one input and all the work that follows from it immediately.
 ///

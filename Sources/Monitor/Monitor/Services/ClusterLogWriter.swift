@@ -1,5 +1,6 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import MonitorServices
 
 /// Creates this monitor's own entries for the cluster log, and numbers them.
 final class ClusterLogWriter: MonitorComponent {

@@ -1,6 +1,8 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
+import MonitorServices
 
 /// The parts of the services' context that only pass a call to a component.
 extension Monitor: ServiceContext {

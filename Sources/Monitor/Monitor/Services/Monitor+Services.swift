@@ -1,4 +1,5 @@
-import CephTypes
+import CephCommon
+import MonitorServices
 
 /// The services, and their proposals.
 extension Monitor {

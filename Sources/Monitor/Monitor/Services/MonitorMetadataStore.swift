@@ -1,5 +1,7 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import Consensus
+import MonitorServices
 import MonitorStore
 
 /// Reads and proposes the monitors' metadata (`ceph mon metadata`, `ceph versions`) and the cluster's fingerprint.

@@ -1,4 +1,5 @@
-import CephTypes
+import CephCommands
+import MonitorServices
 import MonitorStore
 
 /// Turns the services' pending states into the next Paxos proposal.

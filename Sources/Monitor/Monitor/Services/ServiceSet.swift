@@ -1,4 +1,5 @@
-import CephTypes
+import Consensus
+import MonitorServices
 
 /// A monitor's services: creates them, and lets them read the store and each commit.
 final class ServiceSet: MonitorComponent {

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import MonitorServices
 
 /// The addresses that a monitor had before it moved, and the clients that still use them because of an old
 /// `ceph.conf`.

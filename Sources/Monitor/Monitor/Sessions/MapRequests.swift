@@ -1,7 +1,8 @@
 import CephAuth
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
+import MonitorServices
 import NIOCore
 
 /// Handles subscriptions and requests for map versions, which belong to no single service.

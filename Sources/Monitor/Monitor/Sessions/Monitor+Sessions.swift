@@ -1,6 +1,7 @@
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
+import MonitorServices
 
 /// The sessions, for the environment and the services.
 extension Monitor {

@@ -1,6 +1,7 @@
 import CephAuth
 import CephEncoding
-import CephTypes
+import Consensus
+import MonitorServices
 import NIOCore
 
 /// The open sessions. Closes those that are silent, or whose keys were revoked.

@@ -1,5 +1,6 @@
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
 import Monitor
 
 /// Counters under Ceph's names (`perf …`; src/common/perf_counters.cc).

@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommands
 import Monitor
 
 /// Commands that show the connections of this process.

@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 import Monitor
 
 /// Commands about the options of the running process (src/common/ceph_context.cc).

@@ -1,8 +1,12 @@
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
+import Consensus
 import Messenger
 import Monitor
+import MonitorServices
 import NIOCore
+import SystemPackage
 import SystemSupport
 
 /// The commands for this process, over its admin socket and the network (`ceph daemon`, `ceph tell mon.a`):

@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 import Glibc
 import Monitor
 import NIOCore

@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommon
 import Messenger
 import Monitor
 import MonitorStore

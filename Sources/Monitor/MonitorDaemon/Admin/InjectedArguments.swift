@@ -1,4 +1,5 @@
-import CephTypes
+import CephCluster
+import CephCommands
 import Monitor
 
 /// The argument of `injectargs`: options as on a command line. Valid ones count even if others are wrong

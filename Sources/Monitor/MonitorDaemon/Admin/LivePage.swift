@@ -1,6 +1,7 @@
 import CephEncoding
-import CephTypes
+import Consensus
 import Monitor
+import MonitorServices
 import NIOCore
 import StatusPage
 

@@ -1,8 +1,11 @@
-import CephTypes
+import CephCluster
+import CephCommands
+import CephCommon
 import FoundationEssentials
 import Glibc
 import Monitor
 import NIOCore
+import SystemPackage
 import SystemSupport
 
 /// A file on this host that receives a command's output (`ceph tell --daemon-output-file`), so that large

@@ -1,9 +1,11 @@
 import CephAuth
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
 import Messenger
 import Monitor
+import MonitorServices
 import MonitorStore
 import NIOCore
 import NIOPosix

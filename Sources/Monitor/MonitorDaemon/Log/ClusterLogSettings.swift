@@ -1,5 +1,6 @@
-import CephTypes
+import CephCluster
 import Monitor
+import MonitorServices
 
 /// The destinations and severity filters of the cluster log, from the `mon_cluster_log_…` options. Each
 /// option has one value for all channels or a value per channel (`default=false cluster=true`).

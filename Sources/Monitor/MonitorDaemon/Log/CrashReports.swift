@@ -1,6 +1,6 @@
 import CCrashReport
+import CephCommon
 import CephEncoding
-import CephTypes
 import FoundationEssentials
 import Glibc
 import Monitor

@@ -1,5 +1,6 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import Consensus
 import Monitor
 
 /// The destination of the daemon's own log lines, and of the cluster log.

@@ -1,6 +1,7 @@
 import CZlib
+import CephCluster
+import CephCommon
 import CephEncoding
-import CephTypes
 import Dispatch
 import Glibc
 import NIOConcurrencyHelpers

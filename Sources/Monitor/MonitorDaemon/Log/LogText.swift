@@ -1,5 +1,6 @@
+import ByteText
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// Sanitizes log text, so that untrusted input cannot break a line or inject terminal controls.
 enum LogText {

@@ -1,4 +1,5 @@
 import CephEncoding
+import Consensus
 import DequeModule
 import Monitor
 

@@ -1,6 +1,7 @@
-import CephTypes
+import CephCluster
 import Messenger
 import Monitor
+import MonitorServices
 import NIOCore
 
 extension MessengerConfiguration {

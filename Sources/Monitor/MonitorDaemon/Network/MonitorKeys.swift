@@ -1,7 +1,8 @@
 import CephAuth
+import CephCluster
 import CephEncoding
-import CephTypes
 import Monitor
+import MonitorServices
 import NIOConcurrencyHelpers
 import NIOCore
 

@@ -1,11 +1,13 @@
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
 import Messenger
 import Monitor
+import MonitorServices
 import NIOConcurrencyHelpers
 import NIOCore
 import NIOPosix
+import SystemPackage
 import SystemSupport
 
 /// Connects the messenger's loops with the monitor's: incoming messages become turns, and outgoing messages are

@@ -1,4 +1,5 @@
 import Glibc
+import SystemPackage
 import SystemSupport
 
 /// Runs the daemon in the background unless `-f` or `-d` is given. A process with threads cannot fork, so it

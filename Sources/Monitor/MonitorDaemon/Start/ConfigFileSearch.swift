@@ -1,4 +1,4 @@
-import CephTypes
+import CephCluster
 import SystemSupport
 
 /// Finds the daemon's configuration file, as Ceph's programs do.

@@ -1,4 +1,4 @@
-import CephTypes
+import CephCluster
 import Messenger
 import NIOCore
 import SystemSupport

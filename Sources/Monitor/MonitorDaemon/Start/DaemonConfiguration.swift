@@ -1,7 +1,9 @@
+import CephCluster
+import CephCommon
 import CephEncoding
-import CephTypes
 import FoundationEssentials
 import Monitor
+import MonitorServices
 import SystemSupport
 
 /// The configuration of the daemon, from command line, environment and configuration file.

@@ -1,6 +1,7 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import Monitor
+import MonitorServices
 import SystemSupport
 
 /// The release that was installed when `--mkfs --release` chose an older one. The cluster does not rise to it by itself.

@@ -1,5 +1,6 @@
 import FoundationEssentials
 import Glibc
+import SystemPackage
 import SystemSupport
 
 /// Reads and writes files that the operator has named, with errors that explain a failure.

@@ -1,5 +1,6 @@
 import CephEncoding
 import Monitor
+import MonitorServices
 import SystemSupport
 
 /// The Ceph programs on this host, or in this image.

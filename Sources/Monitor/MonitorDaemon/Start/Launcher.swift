@@ -1,6 +1,6 @@
-import CephTypes
 import Glibc
 import Monitor
+import MonitorServices
 import SystemSupport
 
 /// Runs the daemon from the command line to the exit code.

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// `ceph-mon`'s command line (src/ceph_mon.cc, src/common/ceph_argparse.cc).
 public struct MonitorCommandLine: Sendable {

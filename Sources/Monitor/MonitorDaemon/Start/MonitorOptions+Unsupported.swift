@@ -1,5 +1,5 @@
 import CephAuth
-import CephTypes
+import CephCluster
 import MonitorStore
 
 extension MonitorOptions {

@@ -1,7 +1,7 @@
 import CCrashReport
-import CephTypes
 import Glibc
 import Monitor
+import SystemPackage
 import SystemSupport
 
 /// The user and group to run as (`setuser`, `setgroup`, `setuser_match_path`).

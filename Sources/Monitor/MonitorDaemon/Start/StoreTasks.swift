@@ -1,9 +1,13 @@
 import CephAuth
+import CephCluster
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 import Monitor
+import MonitorServices
 import MonitorStore
 import NIOCore
+import SystemPackage
 import SystemSupport
 
 /// The daemon's operations on a store before the monitor runs, or instead of running it.

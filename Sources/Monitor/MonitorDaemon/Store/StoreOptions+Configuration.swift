@@ -1,5 +1,6 @@
-import CephTypes
+import CephCluster
 import Monitor
+import MonitorServices
 import MonitorStore
 
 extension StoreOptions {

@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 import DatabaseReader
 import Monitor
 import MonitorStore

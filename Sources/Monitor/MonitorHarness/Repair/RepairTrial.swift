@@ -1,5 +1,6 @@
 import CephEncoding
 import CephTypes
+import Consensus
 import DatabaseReader
 import Monitor
 import MonitorStore

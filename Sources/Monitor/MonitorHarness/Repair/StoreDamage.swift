@@ -1,4 +1,3 @@
-import CephTypes
 import DatabaseReader
 import MonitorStore
 import NIOCore

@@ -1,6 +1,7 @@
 import CephAuth
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// A family of commands that read or change keys.

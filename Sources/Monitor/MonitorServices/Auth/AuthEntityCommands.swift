@@ -1,6 +1,7 @@
 import CephAuth
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// Commands that add, change and remove entities.

@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 
 /// Commands that show keys and capabilities.
 struct AuthReadCommands: AuthCommands {

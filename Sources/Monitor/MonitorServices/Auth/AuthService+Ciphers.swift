@@ -1,6 +1,8 @@
 import CephAuth
+import CephCluster
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// Cipher selection for cephx keys, since 19.2.6 and 20.2.4.
 extension AuthService {

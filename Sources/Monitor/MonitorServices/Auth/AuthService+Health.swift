@@ -1,4 +1,5 @@
-import CephTypes
+import CephCluster
+import CephCommon
 
 extension AuthService {
     /// The health checks for the keys.

@@ -1,7 +1,6 @@
 import CephAuth
 import CephEncoding
 import CephMessages
-import CephTypes
 import NIOCore
 
 /// Clients of msgr v1, and those of v2 that renew their tickets, authenticate by messages (`prep_auth`).

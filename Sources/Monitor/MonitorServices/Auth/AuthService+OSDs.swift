@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// Keys of OSDs, which are made and removed together with them.

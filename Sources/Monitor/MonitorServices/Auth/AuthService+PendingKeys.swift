@@ -1,6 +1,6 @@
 import CephAuth
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// Promotes an entity's pending key when a client first uses it.
 extension AuthService {

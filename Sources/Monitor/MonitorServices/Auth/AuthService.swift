@@ -1,7 +1,10 @@
 import CephAuth
+import CephCluster
+import CephCommands
+import CephCommon
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
 import MonitorStore
 import NIOCore
 

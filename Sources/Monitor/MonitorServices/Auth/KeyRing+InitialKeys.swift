@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 extension KeyRing {
     /// Adds the keys that every new cluster has (`create_initial_keys`), unless its keyring already has them: those of

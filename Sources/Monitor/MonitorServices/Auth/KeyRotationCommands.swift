@@ -1,6 +1,8 @@
 import CephAuth
+import CephCluster
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// Key rotation commands, since 20.2.
 struct KeyRotationCommands: AuthCommands {

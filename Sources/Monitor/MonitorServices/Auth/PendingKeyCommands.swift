@@ -1,6 +1,7 @@
 import CephAuth
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 
 /// Commands for pending keys, which replace an entity's key when they are first used. Available since 17.2.
 struct PendingKeyCommands: AuthCommands {

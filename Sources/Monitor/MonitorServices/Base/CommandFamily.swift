@@ -1,3 +1,5 @@
+import CephCommands
+
 /// Related commands of one service, such as those for CRUSH buckets.
 ///
 /// A family is a struct that holds only its service. It is made for each call, which allocates nothing.

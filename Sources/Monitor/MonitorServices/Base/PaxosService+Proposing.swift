@@ -1,3 +1,5 @@
+import CephCommands
+import Consensus
 import MonitorStore
 
 /// The life cycle of the leader's pending state: it is created when Paxos is active, changed by requests,

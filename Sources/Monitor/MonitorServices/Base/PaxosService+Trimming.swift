@@ -1,4 +1,3 @@
-import CephTypes
 import MonitorStore
 
 /// Removes old versions that ``PaxosService/trimTarget()`` does not need any more.

@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 import MonitorStore
 
 // A committed value is permanent. If it cannot be decoded, every member exits, and so does every monitor that

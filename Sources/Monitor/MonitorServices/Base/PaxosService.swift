@@ -1,6 +1,7 @@
+import CephCommon
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
 import MonitorStore
 
 /// A family of maps that is changed through Paxos (src/mon/PaxosService.h).

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 extension ConfigOption {
     /// An option that a manager's module declares (`MgrMonitor::find_module_option`), with its full name,

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// Behavior of 20.2 that point releases of older branches have too, according to their release notes.
 package enum Backport {

@@ -1,4 +1,6 @@
+import CephCommands
 import CephMessages
+import Consensus
 
 /// The sessions of clients, and the ways to finish their requests.
 package protocol ClientAccess: AnyObject {

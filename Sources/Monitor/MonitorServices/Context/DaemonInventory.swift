@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// The metadata that daemons of one kind have reported.
 package struct DaemonCensus {

@@ -1,4 +1,4 @@
-import CephTypes
+import CephCluster
 
 /// Divides `mon_memory_target` among queues and caches. The rest is for maps, sessions and the store's write buffers.
 package struct MemoryBudget {

@@ -1,4 +1,4 @@
-import CephTypes
+import Consensus
 
 /// The cached options of consensus, and those that the rest of the monitor reads often.
 public final class MonitorTunables: ConsensusTunables {

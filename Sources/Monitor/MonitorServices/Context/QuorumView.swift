@@ -1,5 +1,6 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import Consensus
 
 /// The monitor's identity and the result of the last election, read-only.
 package protocol QuorumView: AnyObject {

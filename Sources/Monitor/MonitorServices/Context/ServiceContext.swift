@@ -1,8 +1,9 @@
-@_exported import CephCommands
+import CephCluster
+import CephCommands
 import CephEncoding
 import CephMessages
-import CephTypes
-@_exported import Consensus
+import CephPlacement
+import Consensus
 import MonitorStore
 import NIOCore
 

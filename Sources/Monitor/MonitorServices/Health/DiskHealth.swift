@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommon
 import CephEncoding
-import CephTypes
 import MonitorStore
 
 /// The health checks of this monitor's disk. Codes, summaries and the start of each detail are Ceph's.

@@ -1,6 +1,6 @@
+import CephCommon
 import CephEncoding
 import CephMessages
-import CephTypes
 
 /// Each monitor's checks of itself (`check_member_health`), and the leader's checks of the quorum
 /// (`check_leader_health`).

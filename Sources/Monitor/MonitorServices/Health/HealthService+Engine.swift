@@ -1,5 +1,6 @@
+import CephCommon
 import CephEncoding
-import CephTypes
+import Consensus
 
 /// The facts about a monitor's LevelDB store that only its daemon knows.
 package struct LevelDBStoreNote {

@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// Detects monitors, or whole CRUSH locations, that cannot reach each other although the leader may reach both
 /// (`HealthMonitor::check_netsplit`).

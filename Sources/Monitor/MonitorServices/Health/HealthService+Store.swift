@@ -1,5 +1,5 @@
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// The health checks for self-repairs, slow disks and scrubs.
 extension HealthService {

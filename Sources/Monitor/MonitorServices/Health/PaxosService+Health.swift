@@ -1,5 +1,5 @@
+import CephCommon
 import CephEncoding
-import CephTypes
 import MonitorStore
 
 /// Every service stores its health checks with its map, under `health/NAME`.

@@ -1,5 +1,5 @@
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// Releases after the newest that swift-ceph-mon implements. Their daemons are served, but only ceph-mon can complete an upgrade.
 package enum UnsupportedRelease {

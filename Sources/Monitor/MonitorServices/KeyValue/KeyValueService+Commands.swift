@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
 import NIOCore
 
 extension KeyValueService {

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import MonitorStore
 
 /// Reads and writes the cluster log lines in the store.

@@ -1,4 +1,4 @@
-import CephTypes
+import CephCluster
 
 /// A part of ``MDSMapService`` with one responsibility.
 protocol MDSMapComponent: ServiceComponent where Service == MDSMapService {}

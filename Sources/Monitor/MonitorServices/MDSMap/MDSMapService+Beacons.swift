@@ -1,6 +1,6 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
 
 // Messages from MDS daemons (src/mon/MDSMonitor.cc, preprocess_beacon and prepare_beacon).
 

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 // Removing MDS daemons from the map (src/mon/MDSMonitor.cc, fail_mds_gid and drop_mds).
 

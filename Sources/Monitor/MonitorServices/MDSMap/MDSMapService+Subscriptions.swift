@@ -1,6 +1,7 @@
+import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
-import CephTypes
 
 // Subscriptions to maps of file systems (src/mon/MDSMonitor.cc, check_sub).
 

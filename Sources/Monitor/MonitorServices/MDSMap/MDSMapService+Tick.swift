@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 // The leader's regular work on file systems (src/mon/MDSMonitor.cc, tick).
 

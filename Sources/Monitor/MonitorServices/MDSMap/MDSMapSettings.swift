@@ -1,4 +1,4 @@
-import CephTypes
+import CephCluster
 
 /// The options of the service for file systems, under Ceph's names.
 struct MDSMapSettings {

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 // Changes that file systems make to the OSD map. They go into the pending incremental of its service, which must be
 // writeable; the caller then asks for a proposal (`proposeNow`).

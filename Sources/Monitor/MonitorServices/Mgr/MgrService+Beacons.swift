@@ -1,6 +1,6 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
 
 /// Beacons, which managers send every two seconds (src/mon/MgrMonitor.cc: `prepare_beacon`).
 extension MgrService {

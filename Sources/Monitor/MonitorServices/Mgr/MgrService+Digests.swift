@@ -1,6 +1,6 @@
+import CephCommon
 import CephEncoding
 import CephMessages
-import CephTypes
 import NIOCore
 
 /// Subscriptions of managers and their clients: the map whenever it changes, and every few seconds a digest

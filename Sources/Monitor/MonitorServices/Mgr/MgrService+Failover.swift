@@ -1,6 +1,5 @@
 import CephEncoding
 import CephMessages
-import CephTypes
 
 /// Replaces the active manager when it fails.
 extension MgrService {

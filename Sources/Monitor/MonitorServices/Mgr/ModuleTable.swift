@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommon
 import CephEncoding
-import CephTypes
 
 extension MgrMap {
     /// The plain-text table of `ceph mgr module ls`, since 17.

@@ -1,4 +1,5 @@
-import CephTypes
+import CephCluster
+import CephCommands
 
 /// `mon set`: chooses the ciphers that cephx uses.
 struct MonCipherCommands: MonMapCommands {

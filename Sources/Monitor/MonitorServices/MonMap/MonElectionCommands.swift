@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 
 /// Commands that change how monitors elect their leader.
 struct MonElectionCommands: MonMapCommands {

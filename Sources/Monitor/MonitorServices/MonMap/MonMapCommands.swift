@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 
 /// A family of commands that read or change the monmap.
 protocol MonMapCommands: CommandFamily where Service == MonMapService {}

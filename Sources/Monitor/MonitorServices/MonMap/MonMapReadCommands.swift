@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// Read-only commands for the monmap.
 struct MonMapReadCommands: MonMapCommands {

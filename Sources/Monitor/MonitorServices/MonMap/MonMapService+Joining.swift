@@ -1,6 +1,6 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
 
 /// Monitors that ask to be added, or that report a new name or addresses (`MonmapMonitor::prepare_join`).
 extension MonMapService {

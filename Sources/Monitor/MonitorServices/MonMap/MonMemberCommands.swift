@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 
 /// Commands that change the monitors and their addresses.
 package struct MonMemberCommands: MonMapCommands {

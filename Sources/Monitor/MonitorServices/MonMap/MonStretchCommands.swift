@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommands
 
 /// `mon enable_stretch_mode`: a cluster over two sites, with a third one for the tiebreaker monitor.
 struct MonStretchCommands: MonMapCommands {

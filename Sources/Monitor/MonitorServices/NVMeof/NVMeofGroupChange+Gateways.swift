@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 
 /// Operator commands on the gateways of a group.
 extension NVMeofGroupChange {

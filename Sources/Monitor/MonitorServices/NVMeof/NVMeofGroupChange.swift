@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// The gateways of one group while the leader decides which of them serves which ANA group (src/mon/NVMeofGwMap.cc).
 ///

@@ -1,6 +1,6 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
 
 /// Beacons, which gateways send every second (`prepare_beacon`).
 extension NVMeofService {

@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// The `nvme-gw` commands.
 extension NVMeofService {

@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// The leader's periodic work.
 extension NVMeofService {

@@ -1,5 +1,7 @@
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 import NIOCore
 
 /// Arguments that many OSD map commands share.

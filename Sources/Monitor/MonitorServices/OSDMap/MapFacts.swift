@@ -1,4 +1,4 @@
-import CephTypes
+import CephPlacement
 
 /// Counts and CRUSH locations that require a full scan of the OSD map. They are cached per map, because every failure
 /// report and every session's configuration needs them.

@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 import NIOCore
 
 /// A family of commands that read or change the OSD map.

@@ -1,4 +1,4 @@
-import CephTypes
+import CephPlacement
 
 /// A part of ``OSDMapService`` with one responsibility. A component with state of its own is a class that the
 /// service owns; any other is a struct that is made where it is used.

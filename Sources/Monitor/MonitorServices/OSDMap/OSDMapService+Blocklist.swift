@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 
 /// The blocklist, which commands and other services change.
 extension OSDMapService {

@@ -1,6 +1,5 @@
 import CephEncoding
 import CephMessages
-import CephTypes
 
 // Messages for the OSD map: their senders' rights, and their handlers.
 

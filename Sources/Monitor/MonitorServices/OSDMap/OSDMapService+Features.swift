@@ -1,5 +1,5 @@
+import CephCommands
 import CephEncoding
-import CephTypes
 
 extension OSDMapService {
     /// Checks that the monitors, and all OSDs that are up, have these features

@@ -1,5 +1,6 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
+import Consensus
 import MonitorStore
 import NIOCore
 

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 extension OSDMapService {
     /// Restores the order in which the monitor that wrote the store listed the blocklist.

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 // The protocols through which ``OSDMapService`` queries and changes other services.
 

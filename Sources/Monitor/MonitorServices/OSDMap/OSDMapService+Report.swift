@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 
 /// The part of `ceph report` about OSDs (`OSDMonitor::dump_info`).
 extension OSDMapService {

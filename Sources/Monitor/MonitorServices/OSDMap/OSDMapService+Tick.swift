@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 
 extension OSDMapService {
     /// The leader's periodic work: marks silent OSDs down and down OSDs out, expires blocklist entries, records purged

@@ -1,6 +1,7 @@
+import CephCommon
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
 import MonitorStore
 import NIOCore
 

@@ -1,5 +1,6 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// The options of the OSD map's service, in the types that it needs.
 package struct OSDMapSettings {

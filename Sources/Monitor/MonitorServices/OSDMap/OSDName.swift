@@ -1,5 +1,5 @@
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// Parses the names of OSDs in commands.
 enum OSDName {

@@ -1,5 +1,7 @@
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 import NIOCore
 
 /// Queries that the manager has handled since luminous. Here they serve clusters whose OSDs report to the monitors.

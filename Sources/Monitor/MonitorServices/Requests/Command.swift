@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 
 /// One command: its description from the table, and its handler.
 ///

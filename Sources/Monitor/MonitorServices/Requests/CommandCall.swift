@@ -1,6 +1,8 @@
+import CephCluster
+import CephCommands
+import CephCommon
 import CephEncoding
 import CephMessages
-import CephTypes
 import NIOCore
 
 /// One invocation of a command: its arguments, its sender, and the means to reply.

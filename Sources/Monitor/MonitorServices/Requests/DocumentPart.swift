@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommon
 import NIOCore
 
 /// A group of members of the top-level object in a long reply.

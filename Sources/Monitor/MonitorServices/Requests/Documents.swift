@@ -1,5 +1,6 @@
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// The output format of a reply.

@@ -1,5 +1,5 @@
+import CephCommon
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// The number of peers by kind and by features (`FeatureMap` in src/mon/mon_types.h).

@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommands
 import FoundationEssentials
 
 /// Parses key-value fields given as a JSON object of strings or as `key=value` words (`get_json_str_map`).

@@ -1,6 +1,8 @@
+import CephCluster
+import CephCommands
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
 import NIOCore
 
 /// A received message and its progress through the monitor (src/mon/MonOpRequest.h). A request may wait, be

@@ -1,3 +1,5 @@
+import CephCommands
+
 /// The next step for a request, as decided by its handler. A handler rejects a request by throwing a
 /// ``CommandError``.
 public enum RequestOutcome {

@@ -1,6 +1,7 @@
 import CephAuth
+import CephCluster
 import CephEncoding
-import CephTypes
+import Consensus
 import NIOCore
 
 /// A peer that talks to this monitor (src/mon/Session.h: `MonSession`).

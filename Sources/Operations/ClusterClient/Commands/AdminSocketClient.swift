@@ -1,6 +1,6 @@
+import CephCluster
 import CephCommands
 import CephEncoding
-import CephTypes
 import Glibc
 import Messenger
 import NIOCore

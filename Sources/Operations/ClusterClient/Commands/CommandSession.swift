@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 import FoundationEssentials
 import Messenger
 import NIOCore

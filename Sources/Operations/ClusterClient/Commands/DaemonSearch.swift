@@ -1,6 +1,7 @@
+import CephCluster
 import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 import FoundationEssentials
 import Messenger
 

@@ -1,5 +1,5 @@
 import CephCommands
-import CephTypes
+import CephPlacement
 
 /// The recipient of a command that goes to specific daemons instead of the quorum: `tell osd.0 …`, `pg 1.0 query`.
 package enum TellTarget: Hashable {

@@ -1,5 +1,6 @@
+import ByteText
+import CephCommon
 import CephEncoding
-import CephTypes
 import ClusterRecovery
 import Consensus
 

@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 import Consensus
 import FoundationEssentials
 

@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 import FoundationEssentials
 
 /// All that is known of one monitor.

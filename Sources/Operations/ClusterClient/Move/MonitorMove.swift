@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import Messenger
 
 /// Moves monitors to new addresses one at a time, while the cluster keeps serving clients.

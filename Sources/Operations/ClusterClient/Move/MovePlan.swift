@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// The address changes of a ``MonitorMove``, in the order that disturbs the quorum least.
 package struct MovePlan {

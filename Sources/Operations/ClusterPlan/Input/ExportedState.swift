@@ -1,4 +1,6 @@
+import CephCluster
 import CephEncoding
+import CephPlacement
 import CephTypes
 import Monitor
 import MonitorStore

@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 
 /// A step of a plan that is not a command.
 enum PlanEvent: Sendable, Equatable {

@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommon
 import NIOCore
 
 /// The question that a plan answers: commands to run, in order, and then hardware that fails.

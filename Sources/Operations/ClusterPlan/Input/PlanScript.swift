@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// A file of commands, one to a line, as an operator would paste them into a shell.

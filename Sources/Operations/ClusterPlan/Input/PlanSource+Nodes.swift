@@ -1,3 +1,4 @@
+import CephCommands
 import FoundationEssentials
 import Monitor
 import NIOCore

@@ -1,6 +1,8 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 import Monitor
+import MonitorServices
 import MonitorStore
 import NIOCore
 import SystemSupport

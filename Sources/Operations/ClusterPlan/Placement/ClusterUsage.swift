@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// An amount of data. The numbers are fractional because PGs are divided into estimated parts.
 struct DataSize: Sendable {

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// The data that a plan moves, by pool and by OSD, and the states that its PGs enter.
 struct Movement: Sendable {

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 extension OSDMap {
     /// The map after the manager has stepped every pool's `pg_num` and `pgp_num` to their targets.

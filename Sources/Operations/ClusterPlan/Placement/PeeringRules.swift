@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// The conditions besides `min_size` under which a set of OSDs can serve a PG of a pool.
 struct PeeringRules: Sendable {

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// The sums of a comparison of placements. Each thread fills a tally of its own.
 struct PlacementTally: Sendable {

@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 import Monitor
 import NIOCore
 import StoreAnalysis

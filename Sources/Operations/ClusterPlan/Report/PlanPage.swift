@@ -1,5 +1,5 @@
+import ByteText
 import CephEncoding
-import CephTypes
 import StoreAnalysis
 
 /// Formats a report as one HTML page without scripts or external resources.

@@ -1,5 +1,5 @@
+import CephCommon
 import CephEncoding
-import CephTypes
 
 extension PlanReport: CephDumpable {
     package func dump(to formatter: inout CephFormatter) {

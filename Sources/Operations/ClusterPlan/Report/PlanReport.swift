@@ -1,5 +1,5 @@
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// The predicted effects of a plan.
 package struct PlanReport: Sendable {

@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommon
 
 /// A table of a report, for both the text and the HTML page.
 struct PlanTable {

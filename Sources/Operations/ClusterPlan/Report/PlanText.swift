@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 import StoreAnalysis
 
 /// Formats a report for a terminal. Long lists are cut, so that a typical report fits on one screen.

@@ -1,6 +1,7 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import Monitor
+import MonitorServices
 
 /// The risks that clients or daemons can no longer use the cluster, although its data is intact.
 struct AccessRisks {

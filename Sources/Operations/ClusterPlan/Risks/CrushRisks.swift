@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// The risks that follow from the roots of the pools' rules.
 struct CrushRisks {

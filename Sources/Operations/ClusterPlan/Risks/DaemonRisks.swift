@@ -1,5 +1,6 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import Consensus
 import Monitor
 
 /// The risks that managers, OSDs or NVMe-oF gateways stop serving.

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import Monitor
 
 /// The risks for the clients of file systems that exist before and after a plan.

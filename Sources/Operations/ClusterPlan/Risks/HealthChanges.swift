@@ -1,5 +1,5 @@
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// The health checks that a plan raises and clears.
 struct HealthChanges {

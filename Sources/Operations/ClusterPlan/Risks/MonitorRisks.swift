@@ -1,5 +1,6 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import CephPlacement
 import Monitor
 
 /// The risks for the quorum, and for the connections to it.

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 import Monitor
 
 /// The risks for PGs and OSDs that follow from a change of placement.

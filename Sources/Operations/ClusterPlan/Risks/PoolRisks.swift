@@ -1,4 +1,6 @@
+import CephCluster
 import CephEncoding
+import CephPlacement
 import CephTypes
 
 /// The risks that follow from the settings of existing pools.

@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 import Monitor
 
 /// The risks of losing data or secrets.

@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 import Monitor
 
 /// Collects the risks of a plan: those of its end state, and those that exist only between two steps.

@@ -1,3 +1,5 @@
+import CephCluster
+import CephCommands
 import CephTypes
 import Monitor
 

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import Monitor
 
 /// Finds the daemons that a failure takes with it, by the host names in their metadata.

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 import Monitor
 
 /// The OSDs that are known to have complete copies at a step of a plan. Data moves only while the plan waits for it.

@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 import Monitor
 
 /// Stops, starts and adds OSDs in the sandbox. Each function returns a description of what the monitor did.

@@ -1,5 +1,7 @@
+import ByteText
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 import Monitor
 import StoreAnalysis
 

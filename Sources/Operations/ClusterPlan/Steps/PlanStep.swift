@@ -1,3 +1,4 @@
+import CephCommands
 import Monitor
 
 /// One command or failure of a plan, and the monitor's reply.

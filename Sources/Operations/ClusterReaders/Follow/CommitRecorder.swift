@@ -1,8 +1,8 @@
 import CephEncoding
-import CephTypes
 import ClusterArchive
 import ClusterClient
 import ClusterWatch
+import Consensus
 import FoundationEssentials
 import MonitorStore
 import SystemSupport

@@ -1,8 +1,10 @@
+import CephCluster
+import CephCommon
 import CephEncoding
-import CephTypes
 import ClusterArchive
 import ClusterClient
 import ClusterWatch
+import Consensus
 import Messenger
 import MonitorStore
 import NIOCore

@@ -1,11 +1,14 @@
+import CephCluster
+import CephCommands
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
 import ClusterClient
 import ClusterPlan
 import FoundationEssentials
 import Messenger
 import Monitor
+import MonitorServices
 import NIOCore
 
 /// Reads the state that a plan needs from a running cluster. It sends only read commands and subscriptions.

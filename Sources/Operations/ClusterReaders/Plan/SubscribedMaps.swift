@@ -1,5 +1,5 @@
+import CephCluster
 import CephMessages
-import CephTypes
 import ClusterClient
 import Messenger
 import Synchronization

@@ -1,4 +1,4 @@
-import CephTypes
+import CephPlacement
 
 /// Whether the cluster kept running after a store was last written.
 ///

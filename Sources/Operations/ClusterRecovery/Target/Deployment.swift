@@ -1,5 +1,6 @@
+import ByteText
+import CephCluster
 import CephEncoding
-import CephTypes
 import StoreAnalysis
 import SystemSupport
 

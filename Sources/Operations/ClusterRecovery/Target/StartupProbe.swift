@@ -1,6 +1,6 @@
 import CephAuth
+import CephCluster
 import CephEncoding
-import CephTypes
 import Messenger
 import NIOCore
 import NIOPosix

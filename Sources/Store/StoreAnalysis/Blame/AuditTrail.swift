@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import MonitorStore
 
 /// The commands in a store's log, found by their time.

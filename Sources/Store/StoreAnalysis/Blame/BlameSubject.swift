@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 
 /// The object of a `blame` query, such as a pool or an option.
 public struct BlameSubject: Hashable, Sendable {

@@ -1,5 +1,5 @@
+import CephCommon
 import CephEncoding
-import CephTypes
 
 extension BlamedChange {
     private func shown(_ value: String?) -> String {

@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 import MonitorStore
 
 /// The last change to one field of a subject, and the command that made it.

@@ -1,6 +1,7 @@
+import ByteText
+import CephCluster
 import CephCommands
 import CephEncoding
-import CephTypes
 
 extension LoggedCommand {
     /// The command line, such as `ceph osd pool set rbd size 2`, with secrets masked.

@@ -1,6 +1,7 @@
+import CephCluster
 import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// A finished monitor command, parsed from its audit log entry:
 /// `from='client.? 10.0.0.5:0/413' entity='client.admin' cmd='[{"prefix": "osd set", "key": "noout"}]': finished`.

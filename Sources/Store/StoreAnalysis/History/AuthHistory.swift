@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import MonitorStore
 
 /// Entities, their capabilities, and the rotation of keys. The keys themselves are never shown.

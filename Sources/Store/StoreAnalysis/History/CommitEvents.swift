@@ -1,5 +1,6 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Produces the history events of a single commit, given the state before it.
 extension HistoryEvent {

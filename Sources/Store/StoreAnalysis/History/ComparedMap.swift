@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// The fields that `diff` compares: Ceph's dump of a map, and the settings that this dump omits.
 package struct ComparedMap: CephDumpable {

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 extension CrushMap {
     /// `host 'h1'`, `osd.3`

@@ -1,5 +1,6 @@
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// The changes of one version of a service, or one line of the cluster log.
 public struct HistoryEvent: Sendable, Hashable {

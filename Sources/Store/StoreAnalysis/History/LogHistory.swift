@@ -1,4 +1,4 @@
-import CephTypes
+import CephCluster
 import MonitorStore
 
 /// The lines of the cluster log, each at its own time.

@@ -1,5 +1,6 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 extension MgrMap: HistoryMap {
     /// Only changes of the active manager have a time.

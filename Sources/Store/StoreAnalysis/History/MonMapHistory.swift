@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 extension MonMap: HistoryMap {
     func time(since old: MonMap?) -> UTime? { lastChanged.isZero ? nil : lastChanged }

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 extension NVMeofMap: HistoryMap {
     /// The map has no time of its own.

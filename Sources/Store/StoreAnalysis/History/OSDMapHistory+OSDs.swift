@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 extension OSDMap {
     func compareOSDs(_ old: OSDMap, _ list: inout ChangeList) {

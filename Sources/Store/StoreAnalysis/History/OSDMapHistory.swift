@@ -1,5 +1,6 @@
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 import MonitorStore
 
 /// The OSD map, epoch by epoch. Epochs are built from incrementals; if one is missing, the full map is used instead.

@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 import MonitorStore
 
 /// The history of a cluster, from the versions in its monitor's store, with all services merged in time order.

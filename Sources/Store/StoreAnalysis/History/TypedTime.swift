@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// A time as people type it, or copy it from a log: `2026-11-21`, `2026-11-21 07:50`, `2026-11-21T08:50:03.123+0100`.
 /// Without an offset it is in UTC, like all times that the tools print.

@@ -1,4 +1,4 @@
-import CephTypes
+import CephCommon
 
 /// One difference between two dumps.
 public struct ValueDifference: Sendable, Hashable {

@@ -1,4 +1,4 @@
-import CephTypes
+import CephPlacement
 
 /// The newest map that an OSD has.
 public struct SeenMap: Sendable {

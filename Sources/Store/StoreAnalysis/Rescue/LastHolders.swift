@@ -1,4 +1,4 @@
-import CephTypes
+import CephPlacement
 
 /// Finds the PGs whose newest data is only on absent OSDs, as far as the OSD maps show.
 ///

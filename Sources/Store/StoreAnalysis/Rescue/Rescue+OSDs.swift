@@ -1,4 +1,4 @@
-import CephTypes
+import CephCluster
 
 // Tracks which OSDs' maps were collected, and which OSDs need a dm-crypt key.
 

@@ -1,5 +1,6 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Reconciles an old FSMap, or none, with the newest osdmap, whose pools are tagged with their file systems.
 struct RescuedFilesystems {

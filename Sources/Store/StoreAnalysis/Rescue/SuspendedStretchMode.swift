@@ -1,5 +1,6 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// A stretch cluster whose monmap is not in stretch mode, because its monitors do not span the sites.
 package struct SuspendedStretchMode {

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Finds changes to the entire CRUSH map, and to single rules.
 enum LostCrush {

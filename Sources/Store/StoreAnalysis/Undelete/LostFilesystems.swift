@@ -1,5 +1,7 @@
+import ByteText
+import CephCluster
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Finds removed file systems, and changed settings of the remaining ones.
 enum LostFilesystems {

@@ -1,5 +1,6 @@
+import ByteText
+import CephCluster
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// Finds auth entities that were removed, or whose key or capabilities changed.

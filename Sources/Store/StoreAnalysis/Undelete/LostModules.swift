@@ -1,5 +1,4 @@
 import CephEncoding
-import CephTypes
 
 /// Finds manager modules that are no longer enabled.
 enum LostModules {

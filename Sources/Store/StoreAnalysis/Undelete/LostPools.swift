@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Finds removed pools, and changed settings of the remaining ones.
 enum LostPools {

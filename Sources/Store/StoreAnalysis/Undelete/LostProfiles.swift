@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Finds changed or removed erasure code profiles.
 enum LostProfiles {

@@ -1,5 +1,6 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import CephPlacement
 import MonitorStore
 
 /// Describes the differences between two states for which `undelete` has no commands.

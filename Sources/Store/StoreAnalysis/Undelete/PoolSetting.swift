@@ -1,4 +1,5 @@
 import CephEncoding
+import CephPlacement
 import CephTypes
 
 /// A setting of a pool, under the name that `ceph osd pool set` has for it.

@@ -1,4 +1,6 @@
+import ByteText
 import CephEncoding
+import CephPlacement
 import CephTypes
 
 extension LostPools {

@@ -1,5 +1,6 @@
+import ByteText
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// Something that was removed from a cluster or changed.
 public struct RestorableItem: Hashable, Sendable {

@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 import MonitorStore
 
 /// Compares two states of a cluster, and finds what the later one lacks.

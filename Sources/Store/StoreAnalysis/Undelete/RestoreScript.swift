@@ -1,5 +1,5 @@
+import ByteText
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// The commands that restore an item, for pasting into a shell.

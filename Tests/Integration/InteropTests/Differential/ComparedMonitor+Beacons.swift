@@ -1,6 +1,6 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
 
 // The beacons of MDS daemons, managers and NVMe-oF gateways. Each is built from this monitor's own maps.
 

@@ -1,6 +1,7 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
 
 extension ComparedMonitor {
     func osdMap() async throws -> OSDMap {

@@ -1,5 +1,6 @@
+import CephCluster
 import CephMessages
-import CephTypes
+import CephPlacement
 
 /// One action that both monitors of a ``MonitorPair`` undergo.
 enum DifferentialStep: CustomStringConvertible {

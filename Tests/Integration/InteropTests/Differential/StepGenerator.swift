@@ -1,8 +1,9 @@
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
 import Foundation
 import Monitor
+import MonitorServices
 import SeededRandom
 import TestSupport
 

@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import Testing
 
 /// Repeats the changes that a real monitor made to its FSMap. The result must equal the bytes that it

@@ -1,5 +1,5 @@
+import CephCommon
 import CephEncoding
-import CephTypes
 import NIOCore
 import SeededRandom
 import TestSupport

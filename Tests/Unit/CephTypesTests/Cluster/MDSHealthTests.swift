@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 import Testing
 
 /// Tests each release's `mds_metric_t` numbers, including the one that `mds_inject_health_dummy` sends.

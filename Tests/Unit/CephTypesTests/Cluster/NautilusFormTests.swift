@@ -1,4 +1,6 @@
+import CephCommon
 import CephEncoding
+import CephPlacement
 import CephTypes
 import NIOCore
 import Testing

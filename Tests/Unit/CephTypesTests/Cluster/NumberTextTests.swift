@@ -1,4 +1,5 @@
-import CephTypes
+import CephCluster
+import CephCommon
 import Testing
 
 /// The expected results are those of Ceph 16.2.15's monitor for these quotas.

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 import SeededRandom
 
 /// Adds hosts, pools of all types, upmaps and temporary mappings to a map from `--createsimple`.

@@ -1,5 +1,6 @@
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 import Testing
 
 /// One PG map from a real 16.2.15 manager, and the manager's replies for it.

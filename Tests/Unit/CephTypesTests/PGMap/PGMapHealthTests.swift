@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 import Testing
 
 /// The texts are those of ceph-mgr 16.2.15.

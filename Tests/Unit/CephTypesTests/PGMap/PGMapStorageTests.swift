@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 import NIOCore
 import Testing
 

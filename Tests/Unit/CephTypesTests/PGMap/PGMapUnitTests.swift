@@ -1,5 +1,6 @@
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 import Testing
 
 @Suite struct PGMapUnitTests {

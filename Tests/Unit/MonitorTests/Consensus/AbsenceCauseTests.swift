@@ -1,6 +1,6 @@
 import CephEncoding
 import CephMessages
-import CephTypes
+import MonitorServices
 import Testing
 
 @testable import Monitor

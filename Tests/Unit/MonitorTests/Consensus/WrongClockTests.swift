@@ -1,6 +1,6 @@
 import CephAuth
+import CephCommon
 import CephEncoding
-import CephTypes
 import NIOCore
 import Testing
 

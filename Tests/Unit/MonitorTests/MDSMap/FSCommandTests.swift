@@ -1,5 +1,7 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import CephPlacement
+import Consensus
 import MonitorStore
 import NIOCore
 import Testing

@@ -1,6 +1,8 @@
+import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
 import MonitorStore
 import NIOCore
 import Testing

@@ -1,5 +1,6 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import Consensus
 import Foundation
 import MonitorStore
 import SeededRandom

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import Consensus
 import Foundation
 import NIOCore
 import Testing

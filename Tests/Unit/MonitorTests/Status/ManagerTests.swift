@@ -1,6 +1,9 @@
+import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
+import Consensus
 import MonitorStore
 import NIOCore
 import Testing

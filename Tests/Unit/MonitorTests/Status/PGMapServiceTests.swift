@@ -1,6 +1,7 @@
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
+import Consensus
 import MonitorStore
 import NIOCore
 import Testing

@@ -1,4 +1,3 @@
-import CephTypes
 import MonitorHarness
 import Testing
 

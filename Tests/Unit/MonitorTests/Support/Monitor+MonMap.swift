@@ -1,4 +1,4 @@
-import CephTypes
+import CephCluster
 
 @testable import CephCommands
 @testable import Consensus

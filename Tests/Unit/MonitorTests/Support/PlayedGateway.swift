@@ -1,6 +1,7 @@
+import CephCluster
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
 import MonitorHarness
 import Testing
 

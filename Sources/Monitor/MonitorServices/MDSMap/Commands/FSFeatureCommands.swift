@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// Commands for the features that a file system requires of its MDS daemons and clients
 /// (src/mon/FSCommands.cc).

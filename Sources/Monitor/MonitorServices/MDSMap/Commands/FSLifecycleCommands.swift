@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 
 /// Commands that fail, reset and remove file systems, and choose the default one (src/mon/FSCommands.cc).
 struct FSLifecycleCommands: MDSMapCommands {

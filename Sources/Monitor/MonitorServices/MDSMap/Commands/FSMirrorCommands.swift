@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 
 /// Commands for mirrors of file systems in other clusters (src/mon/FSCommands.cc).
 struct FSMirrorCommands: MDSMapCommands {

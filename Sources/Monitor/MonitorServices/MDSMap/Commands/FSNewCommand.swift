@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// `ceph fs new`: creates a file system (src/mon/FSCommands.cc).
 struct FSNewCommand: MDSMapCommands {

@@ -1,5 +1,8 @@
+import CephCluster
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Commands that add and remove data pools (src/mon/FSCommands.cc).
 struct FSPoolCommands: MDSMapCommands {

@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Checks that a pool can be given to a file system (src/mon/FSCommands.cc).
 struct FSPoolValidator: MDSMapComponent {

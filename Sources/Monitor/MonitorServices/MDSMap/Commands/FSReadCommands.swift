@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// Read-only commands for file systems (src/mon/MDSMonitor.cc, preprocess_command).
 struct FSReadCommands: MDSMapCommands {

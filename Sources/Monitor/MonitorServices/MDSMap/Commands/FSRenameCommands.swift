@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 
 /// Commands that rename file systems (src/mon/FSCommands.cc). Pools are tagged with the name of their file system.
 struct FSRenameCommands: MDSMapCommands {

@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// A family of commands that read or change the FSMap.
 protocol MDSMapCommands: CommandFamily, MDSMapComponent {}

@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 
 /// Read-only commands for MDS daemons (src/mon/MDSMonitor.cc, preprocess_command).
 struct MDSReadCommands: MDSMapCommands {

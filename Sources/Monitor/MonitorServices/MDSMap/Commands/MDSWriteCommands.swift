@@ -1,5 +1,6 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
 
 /// Commands that change MDS daemons and their ranks (src/mon/MDSMonitor.cc, filesystem_command).
 struct MDSWriteCommands: MDSMapCommands {

@@ -1,4 +1,5 @@
-import CephTypes
+import CephCommands
+import CephPlacement
 
 /// Ends a CRUSH edit with a reply and no change.
 struct CrushUnchanged: Error {

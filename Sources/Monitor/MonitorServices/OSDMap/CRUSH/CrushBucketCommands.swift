@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Commands that add, rename, move and remove CRUSH buckets.
 struct CrushBucketCommands: OSDMapCommands {

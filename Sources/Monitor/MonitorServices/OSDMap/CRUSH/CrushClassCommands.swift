@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Commands for device classes.
 struct CrushClassCommands: OSDMapCommands {

@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Commands that set the CRUSH locations and weights of OSDs.
 struct CrushDeviceCommands: OSDMapCommands {

@@ -1,5 +1,6 @@
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
 import NIOCore
 
 /// Read-only commands for the CRUSH map.

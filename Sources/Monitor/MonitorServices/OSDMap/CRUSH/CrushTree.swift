@@ -1,5 +1,6 @@
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// A walk through the hierarchy, each bucket before its contents (src/crush/CrushTreeDumper.h). The contents
 /// are sorted by class and name.

@@ -1,5 +1,7 @@
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Commands that show the CRUSH hierarchy as a tree.
 struct CrushTreeCommands: OSDMapCommands {

@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Commands that set CRUSH tunables.
 struct CrushTunableCommands: OSDMapCommands {

@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Rejects CRUSH maps that daemons or clients could not use, and rules that would crash or hang every OSD and
 /// client, again after each restart.

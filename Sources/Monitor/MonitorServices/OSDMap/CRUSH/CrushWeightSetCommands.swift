@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Commands for weight sets, which replace the buckets' own weights for one pool or for all pools.
 struct CrushWeightSetCommands: OSDMapCommands {

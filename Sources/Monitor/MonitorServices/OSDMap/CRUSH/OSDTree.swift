@@ -1,5 +1,7 @@
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// `ceph osd tree`: the hierarchy, with the state of the OSDs from the OSD map (`OSDMap::print_tree`).
 struct OSDTree: Sendable {

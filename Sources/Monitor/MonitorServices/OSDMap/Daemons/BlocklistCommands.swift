@@ -1,5 +1,6 @@
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// Commands that change the blocklist, the list of clients that OSDs refuse.
 struct BlocklistCommands: OSDMapCommands {

@@ -1,6 +1,6 @@
+import CephCommon
 import CephEncoding
 import CephMessages
-import CephTypes
 
 // The rules for marking OSDs down, up, out and in.
 

@@ -1,5 +1,3 @@
-import CephTypes
-
 /// The leader's record of which OSDs miss heartbeats from which others (src/mon/OSDMonitor.h: `failure_info_t`).
 ///
 /// Times are readings of the monotonic clock.

@@ -1,6 +1,7 @@
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
+import Consensus
 
 /// Handles the boot message of an OSD: checks that the OSD may join, and marks it up.
 package struct OSDBootHandler: OSDMapComponent {

@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 import NIOCore
 
 /// Commands that create, destroy and purge OSDs.

@@ -1,6 +1,6 @@
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
 
 /// Handles the messages that running OSDs send about themselves and their PGs.
 struct OSDMessageHandler: OSDMapComponent {

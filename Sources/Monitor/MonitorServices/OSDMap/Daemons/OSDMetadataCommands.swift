@@ -1,5 +1,6 @@
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// Commands that show the metadata of OSDs.
 struct OSDMetadataCommands: OSDMapCommands {

@@ -1,5 +1,5 @@
+import CephCommands
 import CephEncoding
-import CephTypes
 
 /// Checks, adds and removes an OSD's keys in the services that keep them.
 struct OSDSecretStore: OSDMapComponent {

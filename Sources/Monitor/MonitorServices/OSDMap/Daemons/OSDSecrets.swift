@@ -1,5 +1,5 @@
+import CephCommands
 import CephEncoding
-import CephTypes
 
 /// The keys that come with a new OSD: its cephx key, and the one that unlocks its encrypted disk's key.
 struct OSDSecrets {

@@ -1,5 +1,7 @@
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Commands that mark OSDs down, in or out, remove them, and set their weights.
 struct OSDStateCommands: OSDMapCommands {

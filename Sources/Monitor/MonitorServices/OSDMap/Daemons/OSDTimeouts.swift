@@ -1,5 +1,6 @@
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Marks OSDs down when their beacons stop, and out when they have been down for too long. All times are
 /// ``QuorumView/quorumTime``, because without a quorum an OSD can neither report nor boot.

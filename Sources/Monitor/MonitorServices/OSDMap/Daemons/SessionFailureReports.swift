@@ -1,5 +1,5 @@
 import CephMessages
-import CephTypes
+import Consensus
 
 /// The open failure reports of the OSDs that are connected to this monitor.
 ///

@@ -1,5 +1,7 @@
+import CephCommands
+import CephCommon
 import CephMessages
-import CephTypes
+import Consensus
 import MonitorStore
 
 /// OSDs that have seen later epochs than the monitors have.

@@ -1,5 +1,5 @@
 import CephMessages
-import CephTypes
+import Consensus
 import MonitorStore
 import NIOCore
 

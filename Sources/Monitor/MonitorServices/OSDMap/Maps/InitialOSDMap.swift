@@ -1,5 +1,7 @@
+import CephCluster
 import CephEncoding
-import CephTypes
+import CephPlacement
+import Consensus
 import NIOCore
 
 /// Builds the first OSD map of a new cluster.

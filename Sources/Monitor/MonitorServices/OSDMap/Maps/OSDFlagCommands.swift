@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Commands for the flags of the cluster, and of single OSDs, CRUSH nodes and device classes.
 struct OSDFlagCommands: OSDMapCommands {

@@ -1,6 +1,5 @@
 import CephEncoding
 import CephMessages
-import CephTypes
 
 /// Caches the messages for the newest epoch, so that each is built once for thousands of subscribers.
 struct OSDMapMessageCache {

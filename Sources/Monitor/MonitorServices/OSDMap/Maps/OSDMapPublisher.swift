@@ -1,6 +1,6 @@
 import CephEncoding
 import CephMessages
-import CephTypes
+import Consensus
 import NIOCore
 
 /// Sends OSD maps to subscribers, and in reply to requests.

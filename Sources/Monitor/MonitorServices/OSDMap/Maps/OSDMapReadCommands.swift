@@ -1,5 +1,5 @@
+import CephCommands
 import CephEncoding
-import CephTypes
 
 /// Commands that show the OSD map.
 struct OSDMapReadCommands: OSDMapCommands {

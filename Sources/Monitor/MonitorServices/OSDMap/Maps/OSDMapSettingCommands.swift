@@ -1,5 +1,8 @@
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
+import Consensus
 
 /// Commands that set cluster-wide ratios, limits and required releases.
 struct OSDMapSettingCommands: OSDMapCommands {

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 import NIOCore
 
 /// The leader's changes for the next epoch. Any component may read the incremental's fields, but only these operations change them.

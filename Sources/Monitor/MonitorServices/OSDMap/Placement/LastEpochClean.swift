@@ -1,4 +1,5 @@
-import CephTypes
+import CephCommon
+import CephPlacement
 
 /// The lowest epoch in which any PG was last clean, from the OSDs' reports on single PGs (src/mon/OSDMonitor.h:
 /// `LastEpochClean`). Older maps are not needed.

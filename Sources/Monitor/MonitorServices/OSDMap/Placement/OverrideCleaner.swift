@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Removes the pg_temp entries and upmaps that are invalid or useless in the next map. If thousands need a check, another
 /// thread finds the few that fail it, while the monitor answers its peers and serves reads.

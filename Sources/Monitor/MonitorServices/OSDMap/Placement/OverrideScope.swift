@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Finds the pg_temp entries and upmaps that an incremental can invalidate, if all of them were valid before. Checking one takes
 /// a CRUSH calculation, and a cluster may have tens of thousands.

@@ -1,6 +1,6 @@
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
 import MonitorStore
 
 /// Tracks the PGs that OSDs have yet to create, under `osd_pg_creating`.

@@ -1,5 +1,5 @@
+import CephCommands
 import CephEncoding
-import CephTypes
 
 /// Commands that map objects and PGs to OSDs.
 struct PGMappingCommands: OSDMapCommands {

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Sets pg_temp ahead of a change of placement, which saves the OSDs an epoch.
 struct PGTempPrimer: Sendable {

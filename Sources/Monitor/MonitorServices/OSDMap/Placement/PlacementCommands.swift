@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Commands for pg_temp, primary_temp, upmaps and forced PG creation.
 struct PlacementCommands: OSDMapCommands {

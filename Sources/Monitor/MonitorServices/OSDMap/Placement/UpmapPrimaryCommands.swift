@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Commands that choose a PG's primary among its OSDs (`pg-upmap-primary`), since 18.
 struct UpmapPrimaryCommands: OSDMapCommands {

@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// `allow_ec_optimizations`: the erasure coding layout that is new in 20.2. Only the first shard and the parity shards
 /// then have an object's complete metadata and can be primary.

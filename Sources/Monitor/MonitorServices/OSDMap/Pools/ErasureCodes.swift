@@ -1,5 +1,7 @@
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Resolves erasure code profiles to their codes.
 final class ErasureCodes: OSDMapComponent {

@@ -1,5 +1,5 @@
+import CephCommands
 import CephEncoding
-import CephTypes
 
 /// Commands for erasure code profiles.
 struct ErasureProfileCommands: OSDMapCommands {

@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Validates and sets the actual and target `pg_num` and `pgp_num` of a pool, for `osd pool set`.
 struct PGCountSetter: OSDMapComponent {

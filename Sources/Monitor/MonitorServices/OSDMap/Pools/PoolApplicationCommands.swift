@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Commands that tag pools with the applications that use them.
 struct PoolApplicationCommands: OSDMapCommands {

@@ -1,5 +1,6 @@
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// The value of `osd pool set`, parsed as each type that it may have.
 struct PoolChange {

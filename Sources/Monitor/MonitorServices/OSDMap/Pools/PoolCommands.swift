@@ -1,5 +1,6 @@
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// Commands that create, remove, rename and configure pools.
 struct PoolCommands: OSDMapCommands {

@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// The parameters of a new pool.
 struct NewPool {

@@ -1,6 +1,7 @@
+import CephCluster
+import CephCommands
 import CephEncoding
 import CephMessages
-import CephTypes
 import NIOCore
 
 /// Handles the pool and snapshot requests of librados clients and MDS daemons.

@@ -1,4 +1,6 @@
+import CephCommands
 import CephEncoding
+import CephPlacement
 import CephTypes
 
 /// Validates and sets the cache tier variables and the options of a pool, for `osd pool set`.

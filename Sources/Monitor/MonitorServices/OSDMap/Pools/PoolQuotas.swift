@@ -1,5 +1,5 @@
+import CephCommon
 import CephEncoding
-import CephTypes
 
 /// Enforces pool quotas, from the manager's statistics.
 struct PoolQuotas: OSDMapComponent {

@@ -1,4 +1,7 @@
+import CephCommands
+import CephCommon
 import CephEncoding
+import CephPlacement
 import CephTypes
 
 /// Commands that show pools and their settings.

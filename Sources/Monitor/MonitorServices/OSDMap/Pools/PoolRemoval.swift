@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Removes a pool, and everything that refers to it, from the pending map.
 struct PoolRemoval: OSDMapComponent {

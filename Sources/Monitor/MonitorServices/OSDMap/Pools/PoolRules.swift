@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Chooses, creates and validates the CRUSH rules of pools.
 struct PoolRules: OSDMapComponent {

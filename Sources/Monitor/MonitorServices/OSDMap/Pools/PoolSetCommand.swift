@@ -1,4 +1,6 @@
+import CephCommands
 import CephEncoding
+import CephPlacement
 import CephTypes
 
 /// `osd pool set`: validates and sets one variable of a pool (`prepare_command_pool_set`).

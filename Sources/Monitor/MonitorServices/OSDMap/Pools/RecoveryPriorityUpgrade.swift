@@ -1,4 +1,4 @@
-import CephTypes
+import CephPlacement
 
 /// Converts the recovery priorities of pools from before 14.2, which could be any number, to the range from
 /// -10 to 10 that OSDs accept.

@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Lets clients' requests share an epoch, with the result of running them one after the other.
 ///

@@ -1,5 +1,5 @@
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 // Two consecutive incrementals as one. Most fields hold a new value, so the later one wins. The others toggle bits or
 // are applied in a fixed order, and cannot express two changes of the same thing.

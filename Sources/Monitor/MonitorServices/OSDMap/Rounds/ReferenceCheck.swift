@@ -1,5 +1,7 @@
+import CephCluster
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// The last check of a proposal: nothing in the next maps may refer to something that does not exist. A
 /// reference that was broken before is tolerated, so that an inconsistent cluster can still be operated and

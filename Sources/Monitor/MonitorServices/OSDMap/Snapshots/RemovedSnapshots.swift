@@ -1,6 +1,6 @@
 import CephEncoding
 import CephMessages
-import CephTypes
+import CephPlacement
 import MonitorStore
 import NIOCore
 

@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Commands that create and remove pool snapshots.
 struct SnapshotCommands: OSDMapCommands {

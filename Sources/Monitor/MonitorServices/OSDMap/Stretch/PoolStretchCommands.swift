@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// `osd pool stretch`: commands that spread one pool over several sites, in a cluster that is not in stretch
 /// mode.

@@ -1,5 +1,7 @@
+import CephCommands
+import CephCommon
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Stretch mode: enables and disables it, and handles the loss and recovery of a site
 /// (`try_enable_stretch_mode` and following in src/mon/OSDMonitor.cc).

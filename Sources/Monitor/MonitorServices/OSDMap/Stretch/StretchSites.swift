@@ -1,5 +1,5 @@
+import CephCluster
 import CephEncoding
-import CephTypes
 
 /// The sites of a stretch cluster, as a quorum shows them (`Monitor::do_stretch_mode_election_work`). The tiebreaker's
 /// site is excluded, because it has no data.

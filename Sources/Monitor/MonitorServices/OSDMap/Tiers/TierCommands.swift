@@ -1,5 +1,6 @@
+import CephCommands
 import CephEncoding
-import CephTypes
+import CephPlacement
 
 /// Commands for cache tiers: pools that cache the objects of a base pool.
 struct TierCommands: OSDMapCommands {
