@@ -1,11 +1,11 @@
 /// The reason why an authentication exchange failed.
-public struct AuthError: Error, Hashable, Sendable, CustomStringConvertible {
+package struct AuthError: Error, Hashable, Sendable, CustomStringConvertible {
     /// The positive Linux errno, which Ceph sends negated in its replies.
-    public let errno: Int32
+    package let errno: Int32
     /// A description of the failure and the peer.
-    public let reason: String
+    package let reason: String
 
-    public init(_ errno: Int32, _ reason: String) {
+    package init(_ errno: Int32, _ reason: String) {
         self.errno = errno
         self.reason = reason
     }
@@ -15,18 +15,18 @@ public struct AuthError: Error, Hashable, Sendable, CustomStringConvertible {
         self.init(Int32(clamping: status.magnitude), reason)
     }
 
-    public var description: String { reason }
+    package var description: String { reason }
 }
 
 extension AuthError {
     // These numbers are sent to peers, so they are the Linux values on every platform.
-    public static let notPermitted: Int32 = 1
-    public static let noEntity: Int32 = 2
-    public static let inputOutput: Int32 = 5
-    public static let accessDenied: Int32 = 13
-    public static let busy: Int32 = 16
-    public static let invalid: Int32 = 22
-    public static let notSupported: Int32 = 95
+    package static let notPermitted: Int32 = 1
+    package static let noEntity: Int32 = 2
+    package static let inputOutput: Int32 = 5
+    package static let accessDenied: Int32 = 13
+    package static let busy: Int32 = 16
+    package static let invalid: Int32 = 22
+    package static let notSupported: Int32 = 95
 
     static func denied(_ reason: String) -> AuthError { AuthError(accessDenied, reason) }
 }

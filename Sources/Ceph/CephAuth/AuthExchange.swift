@@ -3,33 +3,33 @@ import CephEncoding
 import NIOCore
 
 /// The result of a successful authentication, on either side of a connection.
-public struct AuthResult: Hashable, Sendable {
+package struct AuthResult: Hashable, Sendable {
     /// The owner of the key. On the client's side of an exchange: its own name.
-    public var entityName: AuthEntityName
+    package var entityName: AuthEntityName
     /// The entity type that the peer claimed, if the exchange carries one.
-    public var peerType: EntityType?
+    package var peerType: EntityType?
     /// The client's global id, assigned by a monitor and carried in tickets. It is 0 between monitors.
-    public var globalID: UInt64
+    package var globalID: UInt64
     /// The connection's session key, which signs msgr v1 messages and the msgr2 handshake. Nil with
     /// ``AuthMethod/none``.
-    public var sessionKey: CryptoKey?
+    package var sessionKey: CryptoKey?
     /// The secret from which msgr2 takes its secure mode keys; empty for crc mode and for msgr v1.
-    public var connectionSecret: [UInt8]
+    package var connectionSecret: [UInt8]
     /// The peer's capabilities for this service, as the encoded text that a ticket carries.
-    public var capabilities: ByteBuffer
+    package var capabilities: ByteBuffer
     /// Whether the peer is allowed everything, regardless of ``capabilities``.
-    public var allowAll: Bool
+    package var allowAll: Bool
     /// The expiry time of the ticket that was presented or issued; nil if there is none.
-    public var ticketExpires: UTime?
+    package var ticketExpires: UTime?
     /// On a monitor: the permanent key with which the client authenticated. The session ends when that key is no longer
     /// the client's.
-    public var provenKey: CryptoKey?
+    package var provenKey: CryptoKey?
     /// On a monitor: the session that handles the client's later `MAuth` ticket renewals. Nil after an authorizer.
-    public var serverSession: AuthServerSession?
+    package var serverSession: AuthServerSession?
     /// On a client of a monitor: the session that renews tickets with `MAuth` messages.
-    public var clientSession: CephXClientSession?
+    package var clientSession: CephXClientSession?
 
-    public init(
+    package init(
         entityName: AuthEntityName, peerType: EntityType? = nil, globalID: UInt64 = 0,
         sessionKey: CryptoKey? = nil, connectionSecret: [UInt8] = [], capabilities: ByteBuffer = ByteBuffer(),
         allowAll: Bool = false, ticketExpires: UTime? = nil, provenKey: CryptoKey? = nil,
@@ -50,7 +50,7 @@ public struct AuthResult: Hashable, Sendable {
 }
 
 /// A server's reply to one request of an authentication exchange.
-public enum AuthServerReply: Sendable {
+package enum AuthServerReply: Sendable {
     /// The exchange continues. The payload is sent in `AUTH_REPLY_MORE` or, for a v1 authorizer, with
     /// `CEPH_MSGR_TAG_CHALLENGE_AUTHORIZER`.
     case more(ByteBuffer)
@@ -66,25 +66,25 @@ public enum AuthServerReply: Sendable {
 }
 
 /// One request of an exchange, as the messenger received it.
-public struct AuthServerRequest: Sendable {
+package struct AuthServerRequest: Sendable {
     /// Identifies the exchange. The requests of one connection arrive in order and share this id.
-    public var connectionID: UInt64
+    package var connectionID: UInt64
     /// Whether this is `AUTH_REQUEST` (or the first connect message of v1) and not `AUTH_REQUEST_MORE`.
-    public var isFirst: Bool
-    public var method: AuthMethod
+    package var isFirst: Bool
+    package var method: AuthMethod
     /// The mode that the messenger picked with ``AuthServer/pickMode(for:method:preferred:)``.
-    public var mode: ConnectionMode
-    public var payload: ByteBuffer
+    package var mode: ConnectionMode
+    package var payload: ByteBuffer
     /// The peer's type, from msgr2's HELLO or v1's connect message; nil if the messenger does not know it.
-    public var peerType: EntityType?
-    public var peerAddress: EntityAddress
+    package var peerType: EntityType?
+    package var peerAddress: EntityAddress
     /// Whether the payload is the authorizer of a v1 connect message, which has no leading auth mode byte. A
     /// peer without `CephFeatures.cephxV2` is not challenged.
-    public var isV1Authorizer: Bool
+    package var isV1Authorizer: Bool
     /// For a v1 authorizer: whether the peer can answer a challenge (`CephFeatures.cephxV2`).
-    public var canAnswerChallenge: Bool
+    package var canAnswerChallenge: Bool
 
-    public init(
+    package init(
         connectionID: UInt64, isFirst: Bool, method: AuthMethod, mode: ConnectionMode, payload: ByteBuffer,
         peerType: EntityType?, peerAddress: EntityAddress, isV1Authorizer: Bool = false,
         canAnswerChallenge: Bool = true
@@ -106,7 +106,7 @@ public struct AuthServerRequest: Sendable {
 /// A msgr v1 client authenticates with `MAuth` messages after it has connected, so its connect message has no
 /// authorizer. For an empty payload from any peer except a monitor, a server therefore replies with
 /// ``AuthServerReply/done(_:reply:)`` and a result that has no name.
-public protocol AuthServer: Sendable {
+package protocol AuthServer: Sendable {
     /// Replies to one request, exactly once. The reply may come later and on any thread, because allocating a
     /// global id can need a commit.
     func authenticate(
@@ -122,7 +122,7 @@ public protocol AuthServer: Sendable {
 extension AuthServer {
     /// Returns the first of the peer's preferred modes that is allowed. If the result is nil, the peer
     /// receives `AUTH_BAD_METHOD` with ``AuthError/notSupported``.
-    public func pickMode(
+    package func pickMode(
         for peer: EntityType, method: AuthMethod, preferred: [ConnectionMode]
     ) -> ConnectionMode? {
         let allowed = allowedModes(for: peer, method: method)
@@ -131,12 +131,12 @@ extension AuthServer {
 }
 
 /// The contents of `AUTH_REQUEST`, which starts an exchange.
-public struct AuthOpening: Hashable, Sendable {
-    public var method: AuthMethod
-    public var preferredModes: [ConnectionMode]
-    public var payload: ByteBuffer
+package struct AuthOpening: Hashable, Sendable {
+    package var method: AuthMethod
+    package var preferredModes: [ConnectionMode]
+    package var payload: ByteBuffer
 
-    public init(method: AuthMethod, preferredModes: [ConnectionMode], payload: ByteBuffer) {
+    package init(method: AuthMethod, preferredModes: [ConnectionMode], payload: ByteBuffer) {
         self.method = method
         self.preferredModes = preferredModes
         self.payload = payload
@@ -144,7 +144,7 @@ public struct AuthOpening: Hashable, Sendable {
 }
 
 /// The client side of the exchange on one msgr2 connection.
-public protocol AuthClientSession: Sendable {
+package protocol AuthClientSession: Sendable {
     /// Returns the contents of `AUTH_REQUEST`.
     /// - Throws: ``AuthError`` if there is no key or ticket to present.
     mutating func begin() throws -> AuthOpening
@@ -161,7 +161,7 @@ public protocol AuthClientSession: Sendable {
 }
 
 /// The client side of the exchange on one msgr v1 connection, which takes place in the connect messages.
-public protocol AuthV1ClientSession: Sendable {
+package protocol AuthV1ClientSession: Sendable {
     /// Returns the method and authorizer for the connect message. If there is no authorizer, as between a
     /// client and a monitor, returns ``AuthMethod/unknown`` and an empty payload.
     mutating func authorizer() throws -> (method: AuthMethod, payload: ByteBuffer)
@@ -173,7 +173,7 @@ public protocol AuthV1ClientSession: Sendable {
 }
 
 /// The connecting side of authentication.
-public protocol AuthClient: Sendable {
+package protocol AuthClient: Sendable {
     /// A session for one new msgr2 connection.
     func makeSession(peer: EntityType, peerAddresses: EntityAddressVector) -> any AuthClientSession
     /// A session for one new msgr v1 connection.

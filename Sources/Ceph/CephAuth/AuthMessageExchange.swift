@@ -3,27 +3,27 @@ import NIOCore
 
 /// A monitor's handler for the `MAuth` messages of one connection (`AuthMonitor::prep_auth`): the entire
 /// authentication of a v1 client, and the ticket renewals of all clients.
-public struct AuthMessageExchange: Hashable, Sendable {
+package struct AuthMessageExchange: Hashable, Sendable {
     /// The session; nil until the client has sent its name.
-    public private(set) var session: AuthServerSession?
+    package private(set) var session: AuthServerSession?
 
     /// - Parameter session: the session from msgr2's exchange (``AuthResult/serverSession``); nil for a v1 client.
-    public init(session: AuthServerSession? = nil) { self.session = session }
+    package init(session: AuthServerSession? = nil) { self.session = session }
 
     /// The contents of an `MAuthReply`.
-    public struct Reply: Hashable, Sendable {
-        public var method: AuthMethod
+    package struct Reply: Hashable, Sendable {
+        package var method: AuthMethod
         /// 0 or a negative errno.
-        public var result: Int32
-        public var globalID: UInt64
-        public var payload: ByteBuffer
+        package var result: Int32
+        package var globalID: UInt64
+        package var payload: ByteBuffer
         /// The result, if this message completed the client's authentication.
-        public var authenticated: AuthResult?
+        package var authenticated: AuthResult?
         /// The reason for rejecting the client, for the log.
-        public var reason: String?
+        package var reason: String?
     }
 
-    public enum Outcome: Hashable, Sendable {
+    package enum Outcome: Hashable, Sendable {
         case reply(Reply)
         /// Nothing has changed. The caller must retry the message with a new global id.
         case needsGlobalID
@@ -32,14 +32,14 @@ public struct AuthMessageExchange: Hashable, Sendable {
     }
 
     /// The keys, policy and connection state needed to handle a message.
-    public struct Circumstances: Sendable {
-        public var keys: KeyServer
-        public var policy: AuthPolicy
+    package struct Circumstances: Sendable {
+        package var keys: KeyServer
+        package var policy: AuthPolicy
         /// The features of the connection.
-        public var features: CephFeatures
-        public var now: UTime
+        package var features: CephFeatures
+        package var now: UTime
 
-        public init(keys: KeyServer, policy: AuthPolicy, features: CephFeatures, now: UTime) {
+        package init(keys: KeyServer, policy: AuthPolicy, features: CephFeatures, now: UTime) {
             self.keys = keys
             self.policy = policy
             self.features = features
@@ -51,7 +51,7 @@ public struct AuthMessageExchange: Hashable, Sendable {
     /// - Parameters:
     ///   - method: the message's protocol.
     ///   - newGlobalID: a global id for this client, if an earlier call asked for one.
-    public mutating func handle(
+    package mutating func handle(
         method: AuthMethod, payload: ByteBuffer, newGlobalID: UInt64? = nil, _ circumstances: Circumstances,
         using random: inout some RandomNumberGenerator
     ) -> Outcome {

@@ -1,15 +1,15 @@
 /// An authentication method: `CEPH_AUTH_*` (src/include/ceph_fs.h).
-public struct AuthMethod: RawRepresentable, Hashable, Sendable {
-    public let rawValue: UInt32
-    public init(rawValue: UInt32) { self.rawValue = rawValue }
+package struct AuthMethod: RawRepresentable, Hashable, Sendable {
+    package let rawValue: UInt32
+    package init(rawValue: UInt32) { self.rawValue = rawValue }
 
-    public static let unknown = AuthMethod(rawValue: 0)
+    package static let unknown = AuthMethod(rawValue: 0)
     /// No authentication: any claimed name is accepted.
-    public static let none = AuthMethod(rawValue: 1)
-    public static let cephx = AuthMethod(rawValue: 2)
+    package static let none = AuthMethod(rawValue: 1)
+    package static let cephx = AuthMethod(rawValue: 2)
 
     /// The name that options and errors use; nil for a number that Ceph 16.2 does not know.
-    public var name: String? {
+    package var name: String? {
         switch self {
         case .none: "none"
         case .cephx: "cephx"
@@ -19,18 +19,18 @@ public struct AuthMethod: RawRepresentable, Hashable, Sendable {
 }
 
 /// The protection mode of a msgr2 connection: `CEPH_CON_MODE_*` (src/include/ceph_fs.h). msgr v1 has only ``crc``.
-public struct ConnectionMode: RawRepresentable, Hashable, Sendable {
-    public let rawValue: UInt32
-    public init(rawValue: UInt32) { self.rawValue = rawValue }
+package struct ConnectionMode: RawRepresentable, Hashable, Sendable {
+    package let rawValue: UInt32
+    package init(rawValue: UInt32) { self.rawValue = rawValue }
 
-    public static let unknown = ConnectionMode(rawValue: 0)
+    package static let unknown = ConnectionMode(rawValue: 0)
     /// Checksums.
-    public static let crc = ConnectionMode(rawValue: 1)
+    package static let crc = ConnectionMode(rawValue: 1)
     /// AES-128-GCM.
-    public static let secure = ConnectionMode(rawValue: 2)
+    package static let secure = ConnectionMode(rawValue: 2)
 
     /// The name that options and errors use; nil for a number that Ceph 16.2 does not know.
-    public var name: String? {
+    package var name: String? {
         switch self {
         case .crc: "crc"
         case .secure: "secure"
@@ -39,7 +39,7 @@ public struct ConnectionMode: RawRepresentable, Hashable, Sendable {
     }
 
     /// The length in bytes of the connection secret from which the mode takes its keys and nonces.
-    public var secretLength: Int { self == .secure ? 64 : 0 }
+    package var secretLength: Int { self == .secure ? 64 : 0 }
 }
 
 /// The first byte of an `AUTH_REQUEST`'s payload: the kind of credential that follows (`AUTH_MODE_*`, src/auth/Auth.h).

@@ -3,7 +3,7 @@ import CephEncoding
 
 extension AuthPolicy {
     /// Creates the policy from a daemon's or client's options.
-    public init(ownType: EntityType = .mon, options: MonitorOptions) {
+    package init(ownType: EntityType = .mon, options: MonitorOptions) {
         self.init(ownType: ownType)
         func methods(_ name: StringOption) -> [AuthMethod] {
             Self.methods(parsing: Self.methodsText(name, options)).methods
@@ -44,7 +44,7 @@ extension AuthPolicy {
     }
 
     /// Returns the warnings to log for unknown methods and modes in the authentication options.
-    public static func warnings(of options: MonitorOptions) -> [String] {
+    package static func warnings(of options: MonitorOptions) -> [String] {
         let methods = [StringOption.auth_cluster_required, .auth_service_required, .auth_client_required]
             .flatMap { Self.methods(parsing: methodsText($0, options)).unknown }
         let modes = [

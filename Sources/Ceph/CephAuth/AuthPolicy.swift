@@ -3,54 +3,54 @@ import CephEncoding
 
 /// Which methods and modes a program allows for each peer type (src/auth/AuthRegistry.cc), and which newer cephx
 /// features it requires (src/common/options.cc of 16.2).
-public struct AuthPolicy: Hashable, Sendable {
+package struct AuthPolicy: Hashable, Sendable {
     /// This program's entity type, which determines the options that apply to each peer.
-    public var ownType: EntityType
+    package var ownType: EntityType
 
     /// `auth_cluster_required`, `auth_service_required`, `auth_client_required`, in order of preference.
-    public var clusterMethods: [AuthMethod] = [.cephx]
-    public var serviceMethods: [AuthMethod] = [.cephx]
-    public var clientMethods: [AuthMethod] = [.cephx, .none]
+    package var clusterMethods: [AuthMethod] = [.cephx]
+    package var serviceMethods: [AuthMethod] = [.cephx]
+    package var clientMethods: [AuthMethod] = [.cephx, .none]
 
     /// `ms_mon_cluster_mode` and the related mode options, in order of preference.
-    public var monClusterModes: [ConnectionMode] = [.secure, .crc]
-    public var monServiceModes: [ConnectionMode] = [.secure, .crc]
-    public var monClientModes: [ConnectionMode] = [.secure, .crc]
-    public var clusterModes: [ConnectionMode] = [.crc, .secure]
-    public var serviceModes: [ConnectionMode] = [.crc, .secure]
-    public var clientModes: [ConnectionMode] = [.crc, .secure]
+    package var monClusterModes: [ConnectionMode] = [.secure, .crc]
+    package var monServiceModes: [ConnectionMode] = [.secure, .crc]
+    package var monClientModes: [ConnectionMode] = [.secure, .crc]
+    package var clusterModes: [ConnectionMode] = [.crc, .secure]
+    package var serviceModes: [ConnectionMode] = [.crc, .secure]
+    package var clientModes: [ConnectionMode] = [.crc, .secure]
 
     /// `mon_auth_emergency_allowed_ciphers`: the key types that this monitor accepts from clients, overriding the
     /// monmap; empty to follow the monmap.
-    public var emergencyCiphers: [CryptoKey.Kind] = []
+    package var emergencyCiphers: [CryptoKey.Kind] = []
 
     /// The cephx requirements for msgr v1 peers.
-    public var clusterRequirements = CephXRequirements()
-    public var serviceRequirements = CephXRequirements()
+    package var clusterRequirements = CephXRequirements()
+    package var serviceRequirements = CephXRequirements()
     /// `cephx_sign_messages`: whether messages of msgr v1 are signed, and signatures verified.
-    public var signsMessages = true
+    package var signsMessages = true
     /// `ms_crc_data`: whether the checksums of msgr v2 segments and of msgr v1 data are verified. Checksums are always
     /// sent, so that peers with either setting accept them.
-    public var verifiesDataChecksums = true
+    package var verifiesDataChecksums = true
     /// `ms_crc_header`: whether the other checksums of a msgr v1 message are verified.
-    public var verifiesHeaderChecksums = true
+    package var verifiesHeaderChecksums = true
 
     /// `auth_mon_ticket_ttl`, in seconds: the lifetime of a client's ticket for the monitors.
-    public var monTicketLifetime: Double = 72 * 3600
+    package var monTicketLifetime: Double = 72 * 3600
     /// `auth_service_ticket_ttl`, in seconds.
-    public var serviceTicketLifetime: Double = 3600
+    package var serviceTicketLifetime: Double = 3600
     /// `auth_allow_insecure_global_id_reclaim`: whether old clients may reclaim their global id without presenting its
     /// ticket.
-    public var allowsInsecureReclaim = true
+    package var allowsInsecureReclaim = true
     /// `auth_expose_insecure_global_id_reclaim`: whether clients that might reclaim insecurely are forced to reconnect,
     /// which exposes them. See ``GlobalIDStatus/mustReconnect(under:)``.
-    public var exposesInsecureReclaim = true
+    package var exposesInsecureReclaim = true
 
     /// Creates a policy with the defaults of Ceph 16.2.
-    public init(ownType: EntityType = .mon) { self.ownType = ownType }
+    package init(ownType: EntityType = .mon) { self.ownType = ownType }
 
     /// The methods that a peer of this type may use, in order of preference.
-    public func methods(for peer: EntityType) -> [AuthMethod] {
+    package func methods(for peer: EntityType) -> [AuthMethod] {
         switch ownType {
         case .client: clientMethods
         case .mon, .mgr: [.mon, .mgr].contains(peer) ? clusterMethods : serviceMethods
@@ -59,7 +59,7 @@ public struct AuthPolicy: Hashable, Sendable {
     }
 
     /// The connection modes for a peer of this type, in order of preference. Method none allows only crc.
-    public func modes(for peer: EntityType, method: AuthMethod) -> [ConnectionMode] {
+    package func modes(for peer: EntityType, method: AuthMethod) -> [ConnectionMode] {
         let modes = modes(for: peer)
         return method == .none ? modes.filter { $0 == .crc } : modes
     }
@@ -77,12 +77,12 @@ public struct AuthPolicy: Hashable, Sendable {
 
     /// The methods that an entity may use for a monitor session, chosen by its name rather than by its connection
     /// (src/mon/Monitor.cc).
-    public func sessionMethods(for name: AuthEntityName) -> [AuthMethod] {
+    package func sessionMethods(for name: AuthEntityName) -> [AuthMethod] {
         Self.isDaemon(name.type) ? clusterMethods : serviceMethods
     }
 
     /// The methods allowed for a peer that presents an authorizer (`AuthRegistry::get_handler`).
-    public func authorizerMethods(for peer: EntityType) -> [AuthMethod] {
+    package func authorizerMethods(for peer: EntityType) -> [AuthMethod] {
         Self.isDaemon(peer) ? clusterMethods : serviceMethods
     }
 
@@ -90,20 +90,20 @@ public struct AuthPolicy: Hashable, Sendable {
 }
 
 /// The requirements for peers that use cephx over msgr v1.
-public struct CephXRequirements: Hashable, Sendable {
+package struct CephXRequirements: Hashable, Sendable {
     /// `cephx_require_signatures` or its cluster or service variant.
-    public var signatures: Bool
+    package var signatures: Bool
     /// `cephx_require_version` or its cluster or service variant: 2 means challenged authorizers and the newer
     /// signatures.
-    public var version: Int
+    package var version: Int
 
-    public init(signatures: Bool = false, version: Int = 2) {
+    package init(signatures: Bool = false, version: Int = 2) {
         self.signatures = signatures
         self.version = version
     }
 
     /// The feature bits that these requirements demand.
-    public var features: CephFeatures {
+    package var features: CephFeatures {
         var features: CephFeatures = signatures ? .msgAuth : []
         if version >= 2 { features.insert(.cephxV2) }
         return features
@@ -112,7 +112,7 @@ public struct CephXRequirements: Hashable, Sendable {
 
 extension AuthPolicy {
     /// The features that a v1 peer needs for its authorizer (src/msg/async/ProtocolV1.cc).
-    public func requiredFeatures(for peer: EntityType, method: AuthMethod) -> CephFeatures {
+    package func requiredFeatures(for peer: EntityType, method: AuthMethod) -> CephFeatures {
         guard method == .cephx else { return [] }
         return [.osd, .mds, .mgr].contains(peer) ? clusterRequirements.features : serviceRequirements.features
     }
@@ -120,7 +120,7 @@ extension AuthPolicy {
     /// Returns the most preferred of the methods that a v1 client offers in its first `MAuth`, or nil if none
     /// is allowed (src/mon/AuthMonitor.cc).
     /// - Parameter features: the features of the connection.
-    public func pickMethod(for name: AuthEntityName, offered: [AuthMethod], features: CephFeatures)
+    package func pickMethod(for name: AuthEntityName, offered: [AuthMethod], features: CephFeatures)
         -> AuthMethod?
     {
         let required = Self.isDaemon(name.type) ? clusterRequirements : serviceRequirements
@@ -138,13 +138,13 @@ extension AuthPolicy {
 extension AuthPolicy {
     /// Parses an option value such as `cephx, none`. Unknown words are skipped; an empty list means cephx.
     /// - Returns: the methods, and the unknown words for a warning.
-    public static func methods(parsing text: String) -> (methods: [AuthMethod], unknown: [String]) {
+    package static func methods(parsing text: String) -> (methods: [AuthMethod], unknown: [String]) {
         let (methods, unknown) = parse(text, [AuthMethod.cephx, .none], \.name)
         return (methods.isEmpty ? [.cephx] : methods, unknown)
     }
 
     /// Parses an option value such as `secure crc`. Unknown words are skipped.
-    public static func modes(parsing text: String) -> (modes: [ConnectionMode], unknown: [String]) {
+    package static func modes(parsing text: String) -> (modes: [ConnectionMode], unknown: [String]) {
         let (modes, unknown) = parse(text, [ConnectionMode.crc, .secure], \.name)
         return (modes, unknown)
     }

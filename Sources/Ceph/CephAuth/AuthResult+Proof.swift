@@ -5,7 +5,7 @@ import CephEncoding
 extension AuthResult {
     /// Whether the peer's key allows it to act as this entity type. Any key may act as a client. A daemon needs a key
     /// of its own type, and a monitor needs the shared `mon.` key.
-    public func proves(_ type: EntityType) -> Bool {
+    package func proves(_ type: EntityType) -> Bool {
         switch type {
         case .client: true
         // `mon.a` is not the shared key. With method none, the claimed name is accepted.
@@ -17,7 +17,7 @@ extension AuthResult {
 
     /// The peer's name on the wire, restricted to the claims that its key supports.
     /// - Returns: nil if the key does not allow the claimed type.
-    public func name(ofPeerSaying claimed: EntityName) -> EntityName? {
+    package func name(ofPeerSaying claimed: EntityName) -> EntityName? {
         guard proves(claimed.type) else { return nil }
         switch claimed.type {
         case .osd: return EntityName(.osd, Int64(entityName.id) ?? EntityName.anyNumber)

@@ -3,13 +3,13 @@ import CephEncoding
 import NIOCore
 
 /// The monitor side of an exchange with one client, for any authentication method (`AuthServiceHandler`).
-public enum AuthServerSession: Hashable, Sendable {
+package enum AuthServerSession: Hashable, Sendable {
     /// No authentication: the client's claimed name is accepted.
     case none(name: AuthEntityName, globalID: UInt64)
     case cephx(CephXServerSession)
 
     /// The first step of a session.
-    public enum Beginning: Sendable {
+    package enum Beginning: Sendable {
         /// The first reply.
         case challenge(ByteBuffer)
         /// The method needs no further steps.
@@ -18,7 +18,7 @@ public enum AuthServerSession: Hashable, Sendable {
 
     /// - Parameter isNewGlobalID: whether the monitor has just assigned the id, rather than the client claiming it.
     /// - Throws: ``AuthError/notSupported`` for a method that is not known.
-    public static func begin(
+    package static func begin(
         _ method: AuthMethod, name: AuthEntityName, globalID: UInt64, isNewGlobalID: Bool,
         using random: inout some RandomNumberGenerator
     ) throws(AuthError) -> (session: AuthServerSession, Beginning) {
@@ -36,28 +36,28 @@ public enum AuthServerSession: Hashable, Sendable {
         }
     }
 
-    public var method: AuthMethod {
+    package var method: AuthMethod {
         switch self {
         case .none: .none
         case .cephx: .cephx
         }
     }
 
-    public var name: AuthEntityName {
+    package var name: AuthEntityName {
         switch self {
         case .none(let name, _): name
         case .cephx(let session): session.name
         }
     }
 
-    public var globalID: UInt64 {
+    package var globalID: UInt64 {
         switch self {
         case .none(_, let globalID): globalID
         case .cephx(let session): session.globalID
         }
     }
 
-    public var globalIDStatus: GlobalIDStatus {
+    package var globalIDStatus: GlobalIDStatus {
         switch self {
         case .none: .none
         case .cephx(let session): session.globalIDStatus
@@ -66,7 +66,7 @@ public enum AuthServerSession: Hashable, Sendable {
 
     /// Handles one request: an `AUTH_REQUEST_MORE`, or the payload of an `MAuth` message.
     /// - Parameter secretLength: the length of the connection secret in bytes; nil for an `MAuth` message.
-    public mutating func handle(
+    package mutating func handle(
         _ request: ByteBuffer, secretLength: Int?, keys: KeyServer, policy: AuthPolicy, now: UTime,
         using random: inout some RandomNumberGenerator
     ) throws(AuthError) -> CephXServerSession.Answer {
@@ -81,14 +81,14 @@ public enum AuthServerSession: Hashable, Sendable {
 }
 
 /// The name, global id and methods that a client sends to a monitor in its first request.
-public struct AuthIntroduction: Hashable, Sendable {
+package struct AuthIntroduction: Hashable, Sendable {
     /// The methods that the client offers in its first `MAuth` message. msgr2 negotiates them in frames.
-    public var methods: [AuthMethod]
-    public var name: AuthEntityName
+    package var methods: [AuthMethod]
+    package var name: AuthEntityName
     /// The client's global id; 0 if it has none yet.
-    public var globalID: UInt64
+    package var globalID: UInt64
 
-    public init(methods: [AuthMethod] = [], name: AuthEntityName, globalID: UInt64 = 0) {
+    package init(methods: [AuthMethod] = [], name: AuthEntityName, globalID: UInt64 = 0) {
         self.methods = methods
         self.name = name
         self.globalID = globalID
@@ -97,7 +97,7 @@ public struct AuthIntroduction: Hashable, Sendable {
 
 extension AuthIntroduction {
     /// The payload of msgr2's `AUTH_REQUEST`: auth mode u8, name, global id u64.
-    public init(request: ByteBuffer) throws(AuthError) {
+    package init(request: ByteBuffer) throws(AuthError) {
         var decoder = CephDecoder(request)
         do throws(AuthError) {
             let mode = try decoder.read("auth mode", as: UInt8.self)
@@ -110,7 +110,7 @@ extension AuthIntroduction {
         }
     }
 
-    public var request: ByteBuffer {
+    package var request: ByteBuffer {
         var encoder = CephEncoder()
         encoder.integer(AuthMode.monitor)
         encoder.encode(name)
@@ -120,7 +120,7 @@ extension AuthIntroduction {
 
     /// The payload of a v1 client's first `MAuth`, whose protocol is 0: version u8, methods u32 each, name, global
     /// id u64.
-    public init(message: ByteBuffer) throws(AuthError) {
+    package init(message: ByteBuffer) throws(AuthError) {
         var decoder = CephDecoder(message)
         _ = try decoder.read("struct_v", as: UInt8.self)
         methods = try decoder.read("supported", as: [UInt32].self).map(AuthMethod.init(rawValue:))
@@ -128,7 +128,7 @@ extension AuthIntroduction {
         globalID = try decoder.read("global_id")
     }
 
-    public var message: ByteBuffer {
+    package var message: ByteBuffer {
         var encoder = CephEncoder()
         encoder.integer(UInt8(1))
         encoder.encode(methods.map(\.rawValue))

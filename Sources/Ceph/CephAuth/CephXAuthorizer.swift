@@ -7,13 +7,13 @@ import NIOCore
 ///
 /// On the wire: version u8 (which msgr2 takes for an auth mode), global id u64, service u32, the ticket's blob,
 /// and a sealed `CephXAuthorize`.
-public struct CephXAuthorizer: Hashable, Sendable {
-    public let sessionKey: CryptoKey
+package struct CephXAuthorizer: Hashable, Sendable {
+    package let sessionKey: CryptoKey
     private let nonce: UInt64
     /// The encoded authorizer without its sealed part.
     private let base: ByteBuffer
 
-    public init(
+    package init(
         globalID: UInt64, service: EntityType, ticket: CephXTicketBlob, sessionKey: CryptoKey,
         using random: inout some RandomNumberGenerator
     ) {
@@ -28,12 +28,12 @@ public struct CephXAuthorizer: Hashable, Sendable {
     }
 
     /// The initial payload.
-    public func payload(using random: inout some RandomNumberGenerator) throws(AuthError) -> ByteBuffer {
+    package func payload(using random: inout some RandomNumberGenerator) throws(AuthError) -> ByteBuffer {
         try payload(CephXAuthorize(nonce: nonce), using: &random)
     }
 
     /// The payload that answers the service's challenge. An empty challenge yields the initial payload.
-    public func payload(
+    package func payload(
         answering challenge: ByteBuffer, using random: inout some RandomNumberGenerator
     ) throws(AuthError) -> ByteBuffer {
         guard challenge.readableBytes > 0 else { return try payload(using: &random) }
@@ -56,7 +56,7 @@ public struct CephXAuthorizer: Hashable, Sendable {
 
     /// Verifies the service's reply, which proves that the service could decrypt the ticket.
     /// - Returns: the connection secret; empty if the connection needs none.
-    public func verify(reply: ByteBuffer) throws(AuthError) -> [UInt8] {
+    package func verify(reply: ByteBuffer) throws(AuthError) -> [UInt8] {
         var decoder = CephDecoder(reply)
         let reply = try decoder.open(
             CephXAuthorizeReply.self, sealedWith: sessionKey, for: .authorizeReply, "authorizer reply")
@@ -68,13 +68,13 @@ public struct CephXAuthorizer: Hashable, Sendable {
 }
 
 /// Verifies one client's authorizers on the service side (`cephx_verify_authorizer`).
-public struct CephXAuthorizerCheck: Hashable, Sendable {
+package struct CephXAuthorizerCheck: Hashable, Sendable {
     /// The challenge sent to the client; nil until one is sent.
     private var challenge: UInt64?
 
-    public init() {}
+    package init() {}
 
-    public enum Outcome: Sendable {
+    package enum Outcome: Sendable {
         /// A challenge for the client, which must resend its authorizer with the response.
         case challenge(ByteBuffer)
         case accepted(CephXServiceTicketInfo, connectionSecret: [UInt8], reply: ByteBuffer)
@@ -84,7 +84,7 @@ public struct CephXAuthorizerCheck: Hashable, Sendable {
     ///   - secretLength: the length of the connection secret in bytes.
     ///   - asksChallenge: whether an authorizer must answer a challenge, which prevents replay attacks.
     /// - Throws: ``AuthError/accessDenied`` with the reason, which is not sent to the client.
-    public mutating func check(
+    package mutating func check(
         _ authorizer: ByteBuffer, keys: some KeyStore, secretLength: Int, asksChallenge: Bool,
         using random: inout some RandomNumberGenerator
     ) throws(AuthError) -> Outcome {

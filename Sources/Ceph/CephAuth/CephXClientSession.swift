@@ -3,21 +3,21 @@ import CephEncoding
 import NIOCore
 
 /// The client side of cephx with a monitor (src/auth/cephx/CephxClientHandler.cc of 16.2).
-public struct CephXClientSession: Hashable, Sendable {
-    public let name: AuthEntityName
+package struct CephXClientSession: Hashable, Sendable {
+    package let name: AuthEntityName
     private let key: CryptoKey
     /// A mask of the services to request tickets for. It always includes the auth service.
     private let wanted: UInt32
     /// The global id assigned by the monitor, kept so that the next connection can reclaim it.
-    public var globalID: UInt64
-    public private(set) var tickets: TicketHolder
+    package var globalID: UInt64
+    package private(set) var tickets: TicketHolder
     private var serverChallenge: UInt64?
 
     /// - Parameters:
     ///   - wanted: a mask of `CEPH_ENTITY_TYPE_*`.
     ///   - globalID: the global id from an earlier session, or 0.
     ///   - tickets: the tickets from an earlier session.
-    public init(
+    package init(
         name: AuthEntityName, key: CryptoKey, wanted: UInt32, globalID: UInt64 = 0,
         tickets: TicketHolder = TicketHolder()
     ) {
@@ -29,19 +29,19 @@ public struct CephXClientSession: Hashable, Sendable {
     }
 
     /// The result of handling one response from the monitor.
-    public struct Progress: Hashable, Sendable {
+    package struct Progress: Hashable, Sendable {
         /// The session key; nil except in the response that completes the challenge.
-        public var sessionKey: CryptoKey?
-        public var connectionSecret: [UInt8] = []
+        package var sessionKey: CryptoKey?
+        package var connectionSecret: [UInt8] = []
         /// The rotating keys of the daemon's own service, which arrive sealed with its key.
-        public var rotatingSecrets: RotatingSecrets?
+        package var rotatingSecrets: RotatingSecrets?
         /// Whether the client must send another request, built by ``CephXClientSession/request(now:using:)``.
-        public var hasMoreToAsk: Bool
+        package var hasMoreToAsk: Bool
     }
 
     /// Handles the payload of an `AUTH_REPLY_MORE`, `AUTH_DONE` or `MAuthReply`.
     /// - Throws: ``AuthError`` if the monitor rejects the client, or does not have the client's key.
-    public mutating func handle(_ response: ByteBuffer, now: UTime) throws(AuthError) -> Progress {
+    package mutating func handle(_ response: ByteBuffer, now: UTime) throws(AuthError) -> Progress {
         var decoder = CephDecoder(response)
         guard serverChallenge != nil else {
             serverChallenge = try decoder.read("server challenge", as: CephXServerChallenge.self)
@@ -73,7 +73,7 @@ public struct CephXClientSession: Hashable, Sendable {
 
     /// Whether tickets are missing or due for renewal. A missing manager ticket alone does not count, because
     /// the monitors may be unable to issue one during an upgrade.
-    public func needsTickets(now: UTime) -> Bool {
+    package func needsTickets(now: UTime) -> Bool {
         ![0, EntityType.mgr.rawValue].contains(tickets.needed(of: wanted, now: now))
     }
 
@@ -102,7 +102,7 @@ public struct CephXClientSession: Hashable, Sendable {
 
 extension CephXClientSession {
     /// Builds the next request: the response to the challenge, or a request for tickets.
-    public func request(now: UTime, using random: inout some RandomNumberGenerator) throws(AuthError)
+    package func request(now: UTime, using random: inout some RandomNumberGenerator) throws(AuthError)
         -> ByteBuffer
     {
         let needed = tickets.needed(of: wanted, now: now)
@@ -128,7 +128,7 @@ extension CephXClientSession {
     }
 
     /// A daemon's request for the keys of its own service.
-    public static var rotatingKeysRequest: ByteBuffer {
+    package static var rotatingKeysRequest: ByteBuffer {
         CephEncoder.encode(CephXRequestHeader(requestType: CephXRequestHeader.rotatingKey))
     }
 }

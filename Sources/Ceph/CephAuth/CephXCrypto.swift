@@ -6,7 +6,7 @@ import NIOCore
 
 /// The purpose of an encrypted message (`CEPHX_KEY_USAGE_*`). With `aes256k` each usage has its own derived
 /// keys, so a message of one kind cannot be passed off as another. With `aes` all usages share one key.
-public enum KeyUsage: UInt32, Sendable {
+package enum KeyUsage: UInt32, Sendable {
     case connectionSecret = 0x03
     case ticketSessionKey = 0x04
     case ticketBlob = 0x05
@@ -48,7 +48,7 @@ extension CryptoKey {
 
     /// Encrypts with the key's cipher.
     /// - Throws: ``AuthError`` for a key that is empty, too short, or of an unknown kind.
-    public func encrypt(
+    package func encrypt(
         _ plain: ByteBuffer, for usage: KeyUsage, using random: inout some RandomNumberGenerator
     ) throws(AuthError) -> ByteBuffer {
         guard case .aes256k = try cipher() else { return try encryptAES(plain) }
@@ -83,7 +83,7 @@ extension CryptoKey {
     /// separate error, which would create a padding oracle; the caller's check of the magic number decides
     /// instead.
     /// - Throws: ``AuthError`` for an invalid key, or for data that was not encrypted with this key.
-    public func decrypt(_ sealed: ByteBuffer, for usage: KeyUsage) throws(AuthError) -> ByteBuffer {
+    package func decrypt(_ sealed: ByteBuffer, for usage: KeyUsage) throws(AuthError) -> ByteBuffer {
         let count = sealed.readableBytes
         do {
             switch try cipher() {
@@ -115,7 +115,7 @@ extension CryptoKey {
     }
 
     /// Computes the HMAC-SHA-256 that msgr2 uses to sign its handshake, and `aes256k` for proofs and signatures.
-    public func hmacSHA256(_ bytes: ByteBuffer) throws(AuthError) -> [UInt8] {
+    package func hmacSHA256(_ bytes: ByteBuffer) throws(AuthError) -> [UInt8] {
         do {
             return try OpenSSL.hmac(.sha256, of: bytes.byteArray, key: secret)
         } catch {
@@ -138,14 +138,14 @@ extension CryptoKey {
     }
 
     /// Wraps a value in the envelope and encrypts it (`encode_encrypt_enc_bl`).
-    public func seal(
+    package func seal(
         _ value: some CephEncodable, for usage: KeyUsage, using random: inout some RandomNumberGenerator
     ) throws(AuthError) -> ByteBuffer {
         try encrypt(Self.envelope(value), for: usage, using: &random)
     }
 
     /// Reverses ``seal(_:for:using:)`` (`decode_decrypt_enc_bl`). Bytes after the value are ignored.
-    public func open<T: CephDecodable>(
+    package func open<T: CephDecodable>(
         _ type: T.Type = T.self, from sealed: ByteBuffer, for usage: KeyUsage
     ) throws(AuthError) -> T {
         var decoder = CephDecoder(try decrypt(sealed, for: usage))
@@ -202,7 +202,7 @@ extension CephDecoder {
 extension CryptoKey {
     /// Computes the challenge response, which shows that the client has this key. Both challenges are
     /// encrypted or hashed, and the words of the result are XORed (`cephx_calc_client_server_challenge`).
-    public func proof(serverChallenge: UInt64, clientChallenge: UInt64) throws(AuthError) -> UInt64 {
+    package func proof(serverChallenge: UInt64, clientChallenge: UInt64) throws(AuthError) -> UInt64 {
         let challenges = CephXChallengeBlob(
             serverChallenge: serverChallenge, clientChallenge: clientChallenge)
         if case .aes256k = try cipher() {

@@ -7,17 +7,17 @@ import NIOCore
 ///
 /// The client responds to the challenge using its key, and receives an auth ticket and any service tickets
 /// that it requested. Later it requests further tickets and rotating keys.
-public struct CephXServerSession: Hashable, Sendable {
-    public let name: AuthEntityName
-    public let globalID: UInt64
-    public private(set) var globalIDStatus: GlobalIDStatus
+package struct CephXServerSession: Hashable, Sendable {
+    package let name: AuthEntityName
+    package let globalID: UInt64
+    package private(set) var globalIDStatus: GlobalIDStatus
     /// The challenge sent to the client; never 0.
     private let serverChallenge: UInt64
     /// The key that the client has used: its own or, since 17.2, its pending key.
     private var key: CryptoKey?
 
     /// - Parameter isNewGlobalID: whether the monitor has just assigned the id, rather than the client claiming it.
-    public init(
+    package init(
         name: AuthEntityName, globalID: UInt64, isNewGlobalID: Bool,
         using random: inout some RandomNumberGenerator
     ) {
@@ -28,12 +28,12 @@ public struct CephXServerSession: Hashable, Sendable {
     }
 
     /// The encoded challenge, which is the first payload sent to the client.
-    public var challenge: ByteBuffer {
+    package var challenge: ByteBuffer {
         CephEncoder.encode(CephXServerChallenge(serverChallenge: serverChallenge))
     }
 
     /// The reply to a request.
-    public enum Answer: Sendable {
+    package enum Answer: Sendable {
         /// Tickets or keys, for an authenticated client; nothing else changes.
         case reply(ByteBuffer)
         /// This request authenticated the client.
@@ -45,7 +45,7 @@ public struct CephXServerSession: Hashable, Sendable {
     ///   - secretLength: the length of the connection secret in bytes; nil for a request in an `MAuth`
     ///   message, whose connection needs no secret.
     /// - Throws: ``AuthError`` with the errno to send to the client.
-    public mutating func handle(
+    package mutating func handle(
         _ request: ByteBuffer, secretLength: Int?, keys: KeyServer, policy: AuthPolicy, now: UTime,
         using random: inout some RandomNumberGenerator
     ) throws(AuthError) -> Answer {

@@ -1,18 +1,18 @@
 /// Allocates global ids from the range that the quorum has committed (src/mon/AuthMonitor.cc). To avoid duplicates,
 /// each monitor takes the ids that equal its rank modulo the number of monitors.
-public struct GlobalIDAllocator: Hashable, Sendable {
+package struct GlobalIDAllocator: Hashable, Sendable {
     /// The committed limit: ids below it may be allocated.
-    public var maximum: UInt64 {
+    package var maximum: UInt64 {
         didSet { if last == 0 { last = maximum } }
     }
     /// The last id allocated. After a restart, all committed ids are treated as used.
-    public private(set) var last: UInt64 = 0
+    package private(set) var last: UInt64 = 0
     /// The number of monitors, and this monitor's rank. Outside a quorum, the number is 0 and the rank is
     /// negative.
-    public var monitors: Int
-    public var rank: Int
+    package var monitors: Int
+    package var rank: Int
 
-    public init(maximum: UInt64 = 0, monitors: Int = 0, rank: Int = -1) {
+    package init(maximum: UInt64 = 0, monitors: Int = 0, rank: Int = -1) {
         self.maximum = maximum
         self.monitors = monitors
         self.rank = rank
@@ -20,7 +20,7 @@ public struct GlobalIDAllocator: Hashable, Sendable {
     }
 
     /// Allocates an id; returns nil until a higher maximum is committed.
-    public mutating func next() -> UInt64? {
+    package mutating func next() -> UInt64? {
         guard monitors >= 1, rank >= 0, rank < monitors, last > 0 else { return nil }
         let (count, rank) = (UInt64(monitors), UInt64(rank))
         let (first, isTooLarge) = last.addingReportingOverflow(1)
@@ -34,7 +34,7 @@ public struct GlobalIDAllocator: Hashable, Sendable {
 
     /// Whether it is time to commit a higher maximum.
     /// - Parameter batch: `mon_globalid_prealloc`.
-    public func needsMore(batch: UInt64) -> Bool {
+    package func needsMore(batch: UInt64) -> Bool {
         maximum < batch || last &+ 1 >= maximum - batch / 2
     }
 }

@@ -2,7 +2,7 @@
 ///
 /// A global id identifies a client, for example in blocklists, so no client may take another's. A reconnecting client
 /// presents the ticket issued with its id. Clients before 16.2.1 may omit that ticket.
-public enum GlobalIDStatus: String, Hashable, Sendable {
+package enum GlobalIDStatus: String, Hashable, Sendable {
     /// No check applies: ``AuthMethod/none``, and connections between monitors.
     case none
     /// Newly assigned; the client has not authenticated yet.
@@ -20,7 +20,7 @@ public enum GlobalIDStatus: String, Hashable, Sendable {
 
     /// Whether the monitor closes the connection at the first message other than `MMonGetMap`. The client
     /// must then reconnect, which shows whether it presents its old ticket (`Monitor::dispatch_op`).
-    public func mustReconnect(under policy: AuthPolicy) -> Bool {
+    package func mustReconnect(under policy: AuthPolicy) -> Bool {
         self == .newNotExposed && policy.exposesInsecureReclaim
     }
 }

@@ -3,7 +3,7 @@ import CephEncoding
 import NIOCore
 
 /// A source of the keys that decrypt tickets (`KeyStore`, src/auth/Auth.h).
-public protocol KeyStore {
+package protocol KeyStore {
     /// The key of an entity.
     func secret(of name: AuthEntityName) -> CryptoKey?
     /// Returns the rotating key with this id for a service type (`CEPH_ENTITY_TYPE_*`).
@@ -11,23 +11,23 @@ public protocol KeyStore {
 }
 
 extension KeyRing: KeyStore {
-    public func secret(of name: AuthEntityName) -> CryptoKey? { keys[name]?.key }
+    package func secret(of name: AuthEntityName) -> CryptoKey? { keys[name]?.key }
     /// A keyring has no rotating keys.
-    public func serviceSecret(_ service: UInt32, id: UInt64) -> CryptoKey? { nil }
+    package func serviceSecret(_ service: UInt32, id: UInt64) -> CryptoKey? { nil }
 }
 
 /// A snapshot of all keys known to a monitor (src/auth/cephx/CephxKeyServer.cc).
-public struct KeyServer: Hashable, Sendable, KeyStore {
+package struct KeyServer: Hashable, Sendable, KeyStore {
     /// The keys that the quorum has committed.
-    public var data: KeyServerData
+    package var data: KeyServerData
     /// The monitor's own keyring, including the shared `mon.` key. Its keys are valid although not in ``data``.
-    public var keyring: KeyRing
+    package var keyring: KeyRing
     /// The monmap's cipher settings; nil in clusters whose monitors have none.
-    public var ciphers: CipherSettings?
+    package var ciphers: CipherSettings?
     /// `--use-mon-keyring`: whether the entries of ``keyring`` override those of ``data``.
-    public var prefersKeyring = false
+    package var prefersKeyring = false
 
-    public init(
+    package init(
         data: KeyServerData = KeyServerData(), keyring: KeyRing = KeyRing(), ciphers: CipherSettings? = nil
     ) {
         self.data = data
@@ -37,7 +37,7 @@ public struct KeyServer: Hashable, Sendable, KeyStore {
 
     /// The key that monitors share. Since 20.2.4, `auth rotate mon.` replaces it for the entire cluster; the
     /// monitor's keyring is used if the auth database has no such key.
-    public var monitorsKey: CryptoKey? {
+    package var monitorsKey: CryptoKey? {
         let name = AuthEntityName(.mon)
         return ciphers == nil ? keyring.secret(of: name) ?? secret(of: name) : secret(of: name)
     }
@@ -57,25 +57,25 @@ public struct KeyServer: Hashable, Sendable, KeyStore {
         return ciphers?.allowed.contains(kind) ?? true
     }
 
-    public func auth(of name: AuthEntityName) -> EntityAuth? {
+    package func auth(of name: AuthEntityName) -> EntityAuth? {
         prefersKeyring ? keyring.keys[name] ?? data.secrets[name] : data.secrets[name] ?? keyring.keys[name]
     }
 
-    public func secret(of name: AuthEntityName) -> CryptoKey? { auth(of: name)?.key }
+    package func secret(of name: AuthEntityName) -> CryptoKey? { auth(of: name)?.key }
 
     /// An entity's capabilities for a service, empty if it has none; nil for an unknown entity.
-    public func capabilities(of name: AuthEntityName, for service: EntityType) -> AuthCapsInfo? {
+    package func capabilities(of name: AuthEntityName, for service: EntityType) -> AuthCapsInfo? {
         guard let auth = auth(of: name) else { return nil }
         return AuthCapsInfo(caps: auth.caps[service.name] ?? ByteBuffer())
     }
 
-    public func serviceSecret(_ service: UInt32, id: UInt64) -> CryptoKey? {
+    package func serviceSecret(_ service: UInt32, id: UInt64) -> CryptoKey? {
         data.rotatingSecrets[service]?.secrets[id]?.key
     }
 
     /// Returns the rotating key that seals new tickets for a service, and the tickets' lifetime in seconds.
     /// The lifetime is capped at the expiry of the newest key, in case the TTL was just raised.
-    public func serviceSecret(
+    package func serviceSecret(
         _ service: EntityType, now: UTime, policy: AuthPolicy
     ) -> (key: CryptoKey, id: UInt64, lifetime: Double)? {
         guard let rotating = data.rotatingSecrets[service.rawValue] else { return nil }
@@ -96,7 +96,7 @@ public struct KeyServer: Hashable, Sendable, KeyStore {
     /// Returns all rotating keys of a daemon's service, sealed with the daemon's key
     /// (`CEPHX_GET_ROTATING_KEY`); nil if its key or service is unknown.
     /// - Parameter key: the key that the daemon uses, if that key is not committed yet.
-    public func sealedRotatingSecrets(
+    package func sealedRotatingSecrets(
         for name: AuthEntityName, key: CryptoKey? = nil, using random: inout some RandomNumberGenerator
     ) throws(AuthError) -> ByteBuffer? {
         guard let auth = data.secrets[name], let secrets = data.rotatingSecrets[name.type.rawValue] else {
@@ -115,12 +115,12 @@ extension AuthPolicy {
 
 extension KeyServer {
     /// The services that have rotating keys, in the order in which the keys are generated.
-    public static let rotatingServices: [EntityType] = [.auth, .mon, .osd, .mds, .mgr]
+    package static let rotatingServices: [EntityType] = [.auth, .mon, .osd, .mds, .mgr]
 
     /// Returns the rotating keys after any rotation that is due, or nil if none is due
     /// (`KeyServer::prepare_rotating_update`). The new keys take effect once the quorum has committed them as
     /// a `KeyServerData.Incremental`.
-    public func rotatingUpdate(
+    package func rotatingUpdate(
         now: UTime, policy: AuthPolicy, using random: inout some RandomNumberGenerator
     ) -> KeyServerData.RotatingUpdate? {
         var secrets = data.rotatingSecrets
@@ -146,5 +146,5 @@ extension KeyServer {
 
 extension KeyServerData.Incremental {
     /// `AUTH_INC_SET_ROTATING`
-    public init(_ update: KeyServerData.RotatingUpdate) { self = .setRotating(CephEncoder.encode(update)) }
+    package init(_ update: KeyServerData.RotatingUpdate) { self = .setRotating(CephEncoder.encode(update)) }
 }

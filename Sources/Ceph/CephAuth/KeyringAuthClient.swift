@@ -7,14 +7,14 @@ import Synchronization
 /// tickets that they issue to services (`MonClient`).
 ///
 /// The global id and tickets obtained on one connection are kept for later ones.
-public final class KeyringAuthClient: AuthClient {
+package final class KeyringAuthClient: AuthClient {
     /// The state that is kept across connections.
     struct State: Sendable {
         var globalID: UInt64 = 0
         var tickets = TicketHolder()
     }
 
-    public let name: AuthEntityName
+    package let name: AuthEntityName
     let keyring: KeyRing
     let policy: AuthPolicy
     let wanted: UInt32
@@ -25,7 +25,7 @@ public final class KeyringAuthClient: AuthClient {
     /// - Parameters:
     ///   - name: the entity that owns the key.
     ///   - wanted: the services to request tickets for.
-    public init(
+    package init(
         name: AuthEntityName, keyring: KeyRing, wanted: [EntityType] = [.mon, .osd, .mgr],
         policy: AuthPolicy = AuthPolicy(ownType: .client), now: @escaping @Sendable () -> UTime,
         random: RandomSource = .system
@@ -39,19 +39,19 @@ public final class KeyringAuthClient: AuthClient {
     }
 
     /// The client's global id; 0 before the first connection.
-    public var globalID: UInt64 { state.withLock { $0.globalID } }
+    package var globalID: UInt64 { state.withLock { $0.globalID } }
 
     /// The client's current tickets.
-    public var tickets: TicketHolder { state.withLock { $0.tickets } }
+    package var tickets: TicketHolder { state.withLock { $0.tickets } }
 
-    public func makeSession(
+    package func makeSession(
         peer: EntityType, peerAddresses: EntityAddressVector
     ) -> any AuthClientSession {
         guard peer == .mon else { return authorizerSession(peer) }
         return KeyringAuthSession(client: self)
     }
 
-    public func makeV1Session(
+    package func makeV1Session(
         peer: EntityType, peerAddresses: EntityAddressVector
     ) -> any AuthV1ClientSession {
         guard peer == .mon else { return authorizerSession(peer) }
@@ -60,7 +60,7 @@ public final class KeyringAuthClient: AuthClient {
 
     /// Creates a session that authenticates to a monitor with `MAuth` messages, over an open msgr v1
     /// connection.
-    public func makeMessageSession() -> KeyringMessageSession { KeyringMessageSession(client: self) }
+    package func makeMessageSession() -> KeyringMessageSession { KeyringMessageSession(client: self) }
 
     private func authorizerSession(_ peer: EntityType) -> AuthorizerSession {
         AuthorizerSession(peer: peer, policy: policy, random: random) {
@@ -190,14 +190,14 @@ private struct KeyringAuthSession: AuthClientSession {
 }
 
 /// A client's exchange with a monitor in `MAuth` messages, over msgr v1.
-public struct KeyringMessageSession: Sendable {
+package struct KeyringMessageSession: Sendable {
     private let client: KeyringAuthClient
     private var cephx: CephXClientSession?
 
     init(client: KeyringAuthClient) { self.client = client }
 
     /// The payload of the first `MAuth`, whose protocol is 0.
-    public func begin() -> ByteBuffer {
+    package func begin() -> ByteBuffer {
         AuthIntroduction(
             methods: client.policy.methods(for: .mon), name: client.name, globalID: client.globalID
         ).message
@@ -206,7 +206,7 @@ public struct KeyringMessageSession: Sendable {
     /// Handles an `MAuthReply`.
     /// - Returns: the payload of the next `MAuth` (of the reply's protocol), or the result.
     /// - Throws: ``AuthError`` if the monitor rejects the client.
-    public mutating func handle(
+    package mutating func handle(
         method: AuthMethod, result: Int32, globalID: UInt64, payload: ByteBuffer
     ) throws(AuthError) -> AuthClientStep {
         guard result >= 0 else {
@@ -236,7 +236,7 @@ public struct KeyringMessageSession: Sendable {
 }
 
 /// A client's next step in an exchange of `MAuth` messages.
-public enum AuthClientStep: Sendable {
+package enum AuthClientStep: Sendable {
     case send(ByteBuffer)
     case done(AuthResult)
 }

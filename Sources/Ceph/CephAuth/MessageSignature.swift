@@ -3,20 +3,20 @@ import CephEncoding
 import NIOCore
 
 /// Signs the messages of one msgr v1 connection (src/auth/cephx/CephxSessionHandler.cc).
-public struct MessageSigner: Hashable, Sendable {
+package struct MessageSigner: Hashable, Sendable {
     /// The fields of a message's header and footer that a signature covers.
-    public struct Subject: Hashable, Sendable {
-        public var headerCRC: UInt32
-        public var frontCRC: UInt32
-        public var middleCRC: UInt32
-        public var dataCRC: UInt32
-        public var frontLength: UInt32
-        public var middleLength: UInt32
-        public var dataLength: UInt32
+    package struct Subject: Hashable, Sendable {
+        package var headerCRC: UInt32
+        package var frontCRC: UInt32
+        package var middleCRC: UInt32
+        package var dataCRC: UInt32
+        package var frontLength: UInt32
+        package var middleLength: UInt32
+        package var dataLength: UInt32
         /// The sequence number. Only its lower 32 bits are signed.
-        public var sequence: UInt64
+        package var sequence: UInt64
 
-        public init(
+        package init(
             headerCRC: UInt32, frontCRC: UInt32, middleCRC: UInt32, dataCRC: UInt32, frontLength: UInt32,
             middleLength: UInt32, dataLength: UInt32, sequence: UInt64
         ) {
@@ -39,14 +39,14 @@ public struct MessageSigner: Hashable, Sendable {
     ///   - key: the connection's session key.
     ///   - features: the features that both sides support.
     /// - Returns: nil if messages on this connection are not signed.
-    public init?(key: CryptoKey?, features: CephFeatures, policy: AuthPolicy) {
+    package init?(key: CryptoKey?, features: CephFeatures, policy: AuthPolicy) {
         guard let key, !key.isEmpty, features.contains(.msgAuth), policy.signsMessages else { return nil }
         self.key = key
         isVersion2 = features.contains(.cephxV2)
     }
 
     /// Computes the footer's `sig`. A signed footer also has the flag `CEPH_MSG_FOOTER_SIGNED`.
-    public func signature(of subject: Subject) throws(AuthError) -> UInt64 {
+    package func signature(of subject: Subject) throws(AuthError) -> UInt64 {
         isVersion2 ? try signature2(of: subject) : try signature1(of: subject)
     }
 

@@ -8,21 +8,21 @@ import Synchronization
 ///
 /// It accesses the monitor through ``Environment``. Clients of msgr v1 send their exchange in `MAuth`
 /// messages, which the monitor handles with a separate ``AuthServerSession``.
-public final class MonitorAuthServer: AuthServer {
+package final class MonitorAuthServer: AuthServer {
     /// The monitor's services for authentication. Each closure may be called on any thread.
-    public struct Environment: Sendable {
-        public var now: @Sendable () -> UTime
-        public var random: RandomSource
+    package struct Environment: Sendable {
+        package var now: @Sendable () -> UTime
+        package var random: RandomSource
         /// Whether the quorum's keys are available. Until then clients must retry later, while monitors authenticate
         /// with their shared key.
-        public var hasQuorumKeys: @Sendable () -> Bool = { true }
-        public var policy: @Sendable () -> AuthPolicy
+        package var hasQuorumKeys: @Sendable () -> Bool = { true }
+        package var policy: @Sendable () -> AuthPolicy
         /// The committed keys; nil before the first commit, when clients must retry later.
-        public var keys: @Sendable () -> KeyServer?
+        package var keys: @Sendable () -> KeyServer?
         /// Allocates an unused global id, or passes nil if none is available now. The callback may run later.
-        public var allocateGlobalID: @Sendable (_ use: @escaping @Sendable (UInt64?) -> Void) -> Void
+        package var allocateGlobalID: @Sendable (_ use: @escaping @Sendable (UInt64?) -> Void) -> Void
 
-        public init(
+        package init(
             now: @escaping @Sendable () -> UTime, random: RandomSource,
             policy: @escaping @Sendable () -> AuthPolicy, keys: @escaping @Sendable () -> KeyServer?,
             allocateGlobalID: @escaping @Sendable (@escaping @Sendable (UInt64?) -> Void) -> Void
@@ -46,21 +46,21 @@ public final class MonitorAuthServer: AuthServer {
     private let environment: Environment
     private let exchanges = Mutex<[UInt64: Exchange]>([:])
 
-    public init(_ environment: Environment) { self.environment = environment }
+    package init(_ environment: Environment) { self.environment = environment }
 
-    public func allowedMethods(for peer: EntityType) -> [AuthMethod] {
+    package func allowedMethods(for peer: EntityType) -> [AuthMethod] {
         environment.policy().methods(for: peer)
     }
 
-    public func allowedModes(for peer: EntityType, method: AuthMethod) -> [ConnectionMode] {
+    package func allowedModes(for peer: EntityType, method: AuthMethod) -> [ConnectionMode] {
         environment.policy().modes(for: peer, method: method)
     }
 
-    public func connectionClosed(_ id: UInt64) {
+    package func connectionClosed(_ id: UInt64) {
         exchanges.withLock { _ = $0.removeValue(forKey: id) }
     }
 
-    public func authenticate(
+    package func authenticate(
         _ request: AuthServerRequest, reply: @escaping @Sendable (AuthServerReply) -> Void
     ) {
         do {

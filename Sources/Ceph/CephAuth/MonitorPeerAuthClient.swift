@@ -7,24 +7,24 @@ import NIOCore
 ///
 /// A monitor has all keys, so it issues its own tickets. Tickets for monitors are sealed with the shared
 /// `mon.` key, and tickets for a manager with the managers' rotating key.
-public struct MonitorPeerAuthClient: AuthClient {
+package struct MonitorPeerAuthClient: AuthClient {
     /// The monitor's own name, such as `mon.a`. Its tickets use `mon.`.
     private let name: AuthEntityName
     private let environment: MonitorAuthServer.Environment
     private let keyChoice = MonitorKeyChoice()
 
-    public init(name: AuthEntityName, environment: MonitorAuthServer.Environment) {
+    package init(name: AuthEntityName, environment: MonitorAuthServer.Environment) {
         self.name = name
         self.environment = environment
     }
 
-    public func makeSession(
+    package func makeSession(
         peer: EntityType, peerAddresses: EntityAddressVector
     ) -> any AuthClientSession {
         session(with: peer, at: peerAddresses)
     }
 
-    public func makeV1Session(
+    package func makeV1Session(
         peer: EntityType, peerAddresses: EntityAddressVector
     ) -> any AuthV1ClientSession {
         session(with: peer, at: peerAddresses)

@@ -4,16 +4,16 @@ import Glibc
 import Synchronization
 
 /// The source of challenges, nonces and keys: the system's generator in a daemon, a seeded one in a simulation.
-public struct RandomSource: RandomNumberGenerator, Sendable {
+package struct RandomSource: RandomNumberGenerator, Sendable {
     private let word: @Sendable () -> UInt64
 
-    public init(_ word: @escaping @Sendable () -> UInt64) { self.word = word }
+    package init(_ word: @escaping @Sendable () -> UInt64) { self.word = word }
 
-    public static let system = RandomSource { systemWords.withLock { $0.take() } }
+    package static let system = RandomSource { systemWords.withLock { $0.take() } }
 
     private static let systemWords = Mutex(SystemWords())
 
-    public func next() -> UInt64 { word() }
+    package func next() -> UInt64 { word() }
 }
 
 /// Random numbers from the kernel, fetched in batches because one authentication needs more than a dozen.
@@ -52,7 +52,7 @@ extension RandomNumberGenerator {
 
 extension CryptoKey {
     /// Generates a key. An unknown kind yields an ``Kind/aes`` key.
-    public static func generate(
+    package static func generate(
         _ kind: Kind = .aes, now: UTime, using random: inout some RandomNumberGenerator
     ) -> CryptoKey {
         guard kind == .aes256k else { return CryptoKey(aes: (random.next(), random.next()), created: now) }

@@ -4,22 +4,22 @@ import NIOCore
 
 /// A ticket before it is sealed (`CephXSessionAuthInfo`, src/auth/cephx/CephxProtocol.h): the parts for its holder and
 /// for the service.
-public struct TicketGrant: Hashable, Sendable {
-    public var service: EntityType
+package struct TicketGrant: Hashable, Sendable {
+    package var service: EntityType
     /// The id of the service key that seals the ticket; ``generalSecret`` for the service's permanent key.
-    public var secretID: UInt64
-    public var serviceSecret: CryptoKey
+    package var secretID: UInt64
+    package var serviceSecret: CryptoKey
     /// The key shared by the holder and the service.
-    public var sessionKey: CryptoKey
-    public var ticket: AuthTicket
+    package var sessionKey: CryptoKey
+    package var ticket: AuthTicket
     /// How long the ticket is valid, as a duration.
-    public var validity: UTime
+    package var validity: UTime
 
     /// The id that selects the permanent key of the entity `SERVICE.` instead of a rotating key.
-    public static let generalSecret = UInt64.max
+    package static let generalSecret = UInt64.max
 
     /// Returns the ticket sealed for its service.
-    public func blob(using random: inout some RandomNumberGenerator) throws(AuthError) -> CephXTicketBlob {
+    package func blob(using random: inout some RandomNumberGenerator) throws(AuthError) -> CephXTicketBlob {
         let info = CephXServiceTicketInfo(ticket: ticket, sessionKey: sessionKey)
         return CephXTicketBlob(
             secretID: secretID, blob: try serviceSecret.seal(info, for: .ticketInfo, using: &random))
@@ -62,7 +62,7 @@ extension KeyServer {
     ///   - kind: the newest key type that the holder supports.
     /// - Throws: ``AuthError/accessDenied`` if the service has no keys, or ``AuthError/invalid`` if the
     ///   entity no longer exists.
-    public func grant(
+    package func grant(
         _ service: EntityType, parent: AuthTicket, kind: CryptoKey.Kind, now: UTime, policy: AuthPolicy,
         using random: inout some RandomNumberGenerator
     ) throws(AuthError) -> TicketGrant {

@@ -3,15 +3,15 @@ import CephEncoding
 import NIOCore
 
 /// A client's tickets (`CephXTicketManager`, src/auth/cephx/CephxProtocol.cc).
-public struct TicketHolder: Hashable, Sendable {
+package struct TicketHolder: Hashable, Sendable {
     /// One service's ticket.
-    public struct Held: Hashable, Sendable {
-        public var sessionKey: CryptoKey
-        public var blob: CephXTicketBlob
+    package struct Held: Hashable, Sendable {
+        package var sessionKey: CryptoKey
+        package var blob: CephXTicketBlob
         /// The expiry time; zero for never.
-        public var expires: UTime
+        package var expires: UTime
         /// The time after which to renew the ticket: three quarters into its lifetime.
-        public var renewAfter: UTime
+        package var renewAfter: UTime
         /// Whether the ticket is usable. An invalid ticket is still presented to reclaim the global id.
         var isValid = true
 
@@ -21,12 +21,12 @@ public struct TicketHolder: Hashable, Sendable {
 
     private(set) var held: [EntityType: Held] = [:]
 
-    public init() {}
+    package init() {}
 
-    public subscript(service: EntityType) -> Held? { held[service] }
+    package subscript(service: EntityType) -> Held? { held[service] }
 
     /// Returns the subset of the `services` mask whose tickets are missing or due for renewal.
-    public func needed(of services: UInt32, now: UTime) -> UInt32 {
+    package func needed(of services: UInt32, now: UTime) -> UInt32 {
         (0..<UInt32.bitWidth).reduce(0) { mask, bit in
             let service = EntityType(rawValue: 1 << UInt32(bit))
             guard services & service.rawValue != 0 else { return mask }
@@ -39,7 +39,7 @@ public struct TicketHolder: Hashable, Sendable {
 
     /// Builds the authorizer to present to a service.
     /// - Throws: ``AuthError/noEntity`` without a ticket for it.
-    public func authorizer(
+    package func authorizer(
         for service: EntityType, globalID: UInt64, using random: inout some RandomNumberGenerator
     ) throws(AuthError) -> CephXAuthorizer {
         guard let ticket = held[service] else {

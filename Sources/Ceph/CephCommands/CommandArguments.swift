@@ -3,24 +3,24 @@ import CephEncoding
 import FoundationEssentials
 
 /// A command's words and arguments, taken from the JSON that clients send.
-public struct CommandArguments: Hashable, Sendable {
+package struct CommandArguments: Hashable, Sendable {
     /// The words: `osd pool create`.
-    public let prefix: String
-    public private(set) var values: [String: CommandValue]
+    package let prefix: String
+    package private(set) var values: [String: CommandValue]
 
-    public init(prefix: String, _ values: [String: CommandValue] = [:]) {
+    package init(prefix: String, _ values: [String: CommandValue] = [:]) {
         self.prefix = prefix
         self.values = values
     }
 
     /// The size limit in bytes for a command's JSON. Escaping can make a 64 KiB value six times as long.
-    public static let longest = 512 << 10
+    package static let longest = 512 << 10
 
     /// - Parameters:
     ///   - lines: the strings of the message, which are joined before they are parsed.
     ///   - longest: the limit on their total size in bytes.
     /// - Throws: ``CommandError`` with Ceph's text where the JSON is not a command.
-    public init(json lines: [String], longest: Int = Self.longest) throws {
+    package init(json lines: [String], longest: Int = Self.longest) throws {
         guard !lines.isEmpty else { throw CommandError(.invalid, "No command supplied") }
         guard lines.reduce(0, { $0 + $1.cephByteCount }) <= longest else {
             throw CommandError(
@@ -45,7 +45,7 @@ public struct CommandArguments: Hashable, Sendable {
     }
 
     /// The JSON that a client sends.
-    public func json() throws -> String {
+    package func json() throws -> String {
         var all = values
         all["prefix"] = .string(prefix)
         func list(_ items: [String]) -> String { "[\(items.joined(separator: ","))]" }
@@ -73,7 +73,7 @@ public struct CommandArguments: Hashable, Sendable {
     package static let readObserver = TaskLocal<(@Sendable (_ prefix: String, _ name: String) -> Void)?>(
         wrappedValue: nil)
 
-    public subscript(name: String) -> CommandValue? {
+    package subscript(name: String) -> CommandValue? {
         get {
             Self.readObserver.get()?(prefix, name)
             return values[name]
@@ -81,10 +81,10 @@ public struct CommandArguments: Hashable, Sendable {
         set { values[name] = newValue }
     }
 
-    public func has(_ name: String) -> Bool { self[name] != nil }
+    package func has(_ name: String) -> Bool { self[name] != nil }
 
     /// A string; nil if the argument is absent.
-    public func string(_ name: String) throws -> String? {
+    package func string(_ name: String) throws -> String? {
         switch self[name] {
         case nil: nil
         case .string(let text)?: text
@@ -93,7 +93,7 @@ public struct CommandArguments: Hashable, Sendable {
     }
 
     /// An integer; nil if the argument is absent. A number written with a fraction is refused, even 0.0.
-    public func int(_ name: String) throws -> Int64? {
+    package func int(_ name: String) throws -> Int64? {
         switch self[name] {
         case nil: nil
         case .int(let value)?: value
@@ -102,7 +102,7 @@ public struct CommandArguments: Hashable, Sendable {
     }
 
     /// A number written with a fraction or an exponent; nil if the argument is absent. An integer is refused.
-    public func float(_ name: String) throws -> Double? {
+    package func float(_ name: String) throws -> Double? {
         switch self[name] {
         case nil: nil
         case .float(let value)?: value
@@ -112,7 +112,7 @@ public struct CommandArguments: Hashable, Sendable {
 
     /// A flag; false if absent. Clients older than 14.2 send the flag as typed, such as
     /// `--yes-i-really-mean-it`.
-    public func bool(_ name: String) throws -> Bool {
+    package func bool(_ name: String) throws -> Bool {
         switch self[name] {
         case nil: return false
         case .bool(let value)?: return value
@@ -123,13 +123,13 @@ public struct CommandArguments: Hashable, Sendable {
 
     /// A flag that used to be a string: any string but the flag's own name is false
     /// (`cmd_getval_compat_cephbool`).
-    public func boolOrString(_ name: String) throws -> Bool {
+    package func boolOrString(_ name: String) throws -> Bool {
         if case .string(let text)? = self[name] { return text == "--" + name.replacing("_", with: "-") }
         return try bool(name)
     }
 
     /// A list of strings; empty if absent.
-    public func strings(_ name: String) throws -> [String] {
+    package func strings(_ name: String) throws -> [String] {
         switch self[name] {
         case nil: []
         case .strings(let values)?: values
@@ -138,7 +138,7 @@ public struct CommandArguments: Hashable, Sendable {
     }
 
     /// A list of integers; nil if absent. An empty list is parsed as a list of strings, and so is rejected.
-    public func ints(_ name: String) throws -> [Int64]? {
+    package func ints(_ name: String) throws -> [Int64]? {
         switch self[name] {
         case nil: nil
         case .ints(let values)?: values
@@ -147,7 +147,7 @@ public struct CommandArguments: Hashable, Sendable {
     }
 
     /// A string that the signature requires.
-    public func required(_ name: String) throws -> String {
+    package func required(_ name: String) throws -> String {
         guard let text = try string(name) else {
             throw CommandError(.invalid, "missing required parameter \(name)")
         }
@@ -155,7 +155,7 @@ public struct CommandArguments: Hashable, Sendable {
     }
 
     /// An integer that the signature requires.
-    public func requiredInt(_ name: String) throws -> Int64 {
+    package func requiredInt(_ name: String) throws -> Int64 {
         guard let value = try int(name) else {
             throw CommandError(.invalid, "missing required parameter \(name)")
         }
@@ -163,7 +163,7 @@ public struct CommandArguments: Hashable, Sendable {
     }
 
     /// A floating-point number that the signature requires.
-    public func requiredFloat(_ name: String) throws -> Double {
+    package func requiredFloat(_ name: String) throws -> Double {
         guard let value = try float(name) else {
             throw CommandError(.invalid, "missing required parameter \(name)")
         }

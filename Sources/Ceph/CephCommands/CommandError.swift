@@ -1,15 +1,15 @@
 import NIOCore
 
 /// The error with which a command is rejected.
-public struct CommandError: Error, Equatable, CustomStringConvertible {
+package struct CommandError: Error, Equatable, CustomStringConvertible {
     /// The reply's result: negative, `-22` for EINVAL.
-    public let code: Int32
+    package let code: Int32
     /// The reply's status text.
-    public let status: String
+    package let status: String
     /// Output that is sent despite the error; usually empty.
-    public var output = ByteBuffer()
+    package var output = ByteBuffer()
 
-    public init(code: Int32, status: String) {
+    package init(code: Int32, status: String) {
         self.code = code
         self.status = status
     }
@@ -26,23 +26,23 @@ public struct CommandError: Error, Equatable, CustomStringConvertible {
     }
 
     /// The symbolic name, such as `EINVAL`; the number if ``ErrorNumber`` has no name for it.
-    public var name: String { ErrorNumber(rawValue: -code)?.symbol ?? "\(-code)" }
+    package var name: String { ErrorNumber(rawValue: -code)?.symbol ?? "\(-code)" }
 
-    public init(_ number: ErrorNumber, _ status: String) {
+    package init(_ number: ErrorNumber, _ status: String) {
         self.init(code: -number.rawValue, status)
     }
 
     /// - Parameter code: a negative error number, which ``ErrorNumber`` need not have a case for.
-    public init(code: Int32, _ status: String) {
+    package init(code: Int32, _ status: String) {
         self.code = code
         self.status = status
     }
 
-    public var description: String { "\(status) (\(code))" }
+    package var description: String { "\(status) (\(code))" }
 }
 
 /// Linux's error numbers. The wire protocol uses them on every system.
-public enum ErrorNumber: Int32, Sendable {
+package enum ErrorNumber: Int32, Sendable {
     case operationNotPermitted = 1
     case noEntry = 2
     case input = 5
@@ -72,7 +72,7 @@ public enum ErrorNumber: Int32, Sendable {
     case quotaExceeded = 122
 
     /// The name in `errno.h`.
-    public var symbol: String {
+    package var symbol: String {
         switch self {
         case .operationNotPermitted: "EPERM"
         case .noEntry: "ENOENT"

@@ -5,7 +5,7 @@ import NIOCore
 extension CommandLineMatcher {
     /// Creates a matcher from a cluster's reply to `get_command_descriptions`.
     /// - Throws: `DecodingError`
-    public init(describedBy answer: ByteBuffer) throws {
+    package init(describedBy answer: ByteBuffer) throws {
         try self.init(describedBy: answer, startingWith: "")
     }
 

@@ -17,7 +17,7 @@ extension CommandLineMatcher {
 
     /// The usage and description of each command that begins with these words; of all commands if there are
     /// no words.
-    public func help(on words: [String]) -> String {
+    package func help(on words: [String]) -> String {
         let typed = words.joined(separator: " ")
         let shown = commands.filter { command in
             command.flags.isDisjoint(with: [.obsolete, .hidden]) && !command.help.isEmpty
@@ -80,7 +80,7 @@ extension CommandParameter {
 
 extension [String] {
     /// The word at the smallest edit distance from `typed`, if that distance is small.
-    public func nearest(to typed: String) -> String? {
+    package func nearest(to typed: String) -> String? {
         compactMap { word in typed.typingErrors(in: word).map { (errors: $0, word: word) } }
             .min { $0.errors < $1.errors }?.word
     }

@@ -2,14 +2,14 @@ import CephCluster
 
 /// Matches a command line against a cluster's commands, as `ceph` does (src/pybind/ceph_argparse.py), so that
 /// the same words send the same JSON.
-public struct CommandLineMatcher: Sendable {
+package struct CommandLineMatcher: Sendable {
     let commands: [CommandDescription]
     /// The parsed signatures of ``commands``, in the same order.
     private let signatures: [CommandSignature]
     /// The prefixes of commands that the manager handles, used only to explain why they do not match.
     let ofOthers: [String]
 
-    public init(_ commands: [CommandDescription], ofOthers: [String] = []) {
+    package init(_ commands: [CommandDescription], ofOthers: [String] = []) {
         self.commands = commands
         signatures = commands.map { CommandSignature($0.signature) }
         self.ofOthers = ofOthers
@@ -17,7 +17,7 @@ public struct CommandLineMatcher: Sendable {
 
     /// The command that fits the words best, with its arguments.
     /// - Throws: ``CommandError`` (EINVAL) if none fits, with the reason where one command was clearly meant.
-    public func match(_ typed: [String]) throws -> CommandArguments {
+    package func match(_ typed: [String]) throws -> CommandArguments {
         // The user may have quoted the whole command as one argument.
         let words = (typed.first ?? "").split(separator: " ").map(String.init) + typed.dropFirst()
         for candidate in candidates(for: words) {

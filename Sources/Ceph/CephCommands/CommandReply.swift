@@ -2,21 +2,21 @@ import CephEncoding
 import NIOCore
 
 /// The reply to a command: the result, status text and data of `MMonCommandAck`.
-public struct CommandReply: Equatable, Sendable {
+package struct CommandReply: Equatable, Sendable {
     /// 0, or a negative error number.
-    public var code: Int32
+    package var code: Int32
     /// The status message, which `ceph` prints to standard error.
-    public var status: String
+    package var status: String
     /// Data, which `ceph` prints to standard output and programs parse.
-    public var output: ByteBuffer
+    package var output: ByteBuffer
 
-    public init(code: Int32 = 0, status: String = "", output: ByteBuffer = ByteBuffer()) {
+    package init(code: Int32 = 0, status: String = "", output: ByteBuffer = ByteBuffer()) {
         self.code = code
         self.status = status
         self.output = output
     }
 
-    public init(status: String = "", text: String) {
+    package init(status: String = "", text: String) {
         self.init(status: status, output: ByteBuffer(bytes: text.cephBytes))
     }
 

@@ -3,20 +3,20 @@ import CephEncoding
 
 /// A command's words and parameters in Ceph's descriptor grammar (src/common/cmdparse.cc), e.g.
 /// `osd pool create name=pool,type=CephPoolname name=pg_num,type=CephInt,range=0,req=false`.
-public struct CommandSignature: Sendable {
+package struct CommandSignature: Sendable {
     /// A word, or a parameter with its attributes in the order in which they are shown.
-    public enum Part: Sendable {
+    package enum Part: Sendable {
         case word(String)
         case parameter(CommandParameter)
     }
 
     /// The text of the declaration.
-    public let text: String
-    public let parts: [Part]
+    package let text: String
+    package let parts: [Part]
     /// The words before the first parameter, which clients send as `prefix`.
-    public let prefix: String
+    package let prefix: String
 
-    public init(_ text: String) {
+    package init(_ text: String) {
         self.text = text
         parts = text.split(separator: " ").map { part in
             part.contains("=") ? .parameter(CommandParameter(part)) : .word(String(part))
@@ -30,13 +30,13 @@ public struct CommandSignature: Sendable {
         return String(text[..<(text[..<first].lastIndex(of: " ") ?? text.startIndex)])
     }
 
-    public var parameters: [CommandParameter] {
+    package var parameters: [CommandParameter] {
         parts.compactMap { if case .parameter(let parameter) = $0 { parameter } else { nil } }
     }
 
     /// `sig` of `get_command_descriptions` (`dump_cmd_to_json`).
     /// - Parameter peer: the features of the requesting client. Older clients crash on unknown attributes.
-    public func dump(to formatter: inout CephFormatter, for peer: CephFeatures = .reef) {
+    package func dump(to formatter: inout CephFormatter, for peer: CephFeatures = .reef) {
         formatter.array("sig") { list in
             for part in parts {
                 switch part {
@@ -50,9 +50,9 @@ public struct CommandSignature: Sendable {
 }
 
 /// `name=…,type=…,…`
-public struct CommandParameter: Sendable {
+package struct CommandParameter: Sendable {
     /// Sorted by name, as Ceph shows them.
-    public let attributes: [(name: String, value: String)]
+    package let attributes: [(name: String, value: String)]
 
     init(_ text: some StringProtocol) {
         // Values may contain commas: a piece without `=` belongs to the value before it.
@@ -67,18 +67,18 @@ public struct CommandParameter: Sendable {
         attributes = pairs.sorted { $0.name < $1.name }
     }
 
-    public subscript(attribute: String) -> String? { attributes.first { $0.name == attribute }?.value }
+    package subscript(attribute: String) -> String? { attributes.first { $0.name == attribute }?.value }
 
-    public var name: String { self["name"] ?? "" }
-    public var type: String { self["type"] ?? "CephString" }
+    package var name: String { self["name"] ?? "" }
+    package var type: String { self["type"] ?? "CephString" }
     /// Whether the parameter is required. Any value of `req` other than `true` or `True` counts as false.
-    public var isRequired: Bool { isTrue("req") }
+    package var isRequired: Bool { isTrue("req") }
     /// Whether the value may be given without the parameter's name.
-    public var isPositional: Bool { isTrue("positional") }
+    package var isPositional: Bool { isTrue("positional") }
     /// Whether the parameter takes any number of values.
-    public var isList: Bool { self["n"] == "N" }
+    package var isList: Bool { self["n"] == "N" }
     /// The words that a `CephChoices` parameter accepts; empty for other types.
-    public var choices: [String] { self["strings"].map { $0.split(separator: "|").map(String.init) } ?? [] }
+    package var choices: [String] { self["strings"].map { $0.split(separator: "|").map(String.init) } ?? [] }
 
     private func isTrue(_ attribute: String) -> Bool {
         self[attribute].map { ["true", "True"].contains($0) } ?? true

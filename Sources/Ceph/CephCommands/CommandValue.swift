@@ -2,7 +2,7 @@ import CephCommon
 import CephEncoding
 
 /// One argument from the command's JSON (src/common/cmdparse.h: `cmd_vartype`).
-public enum CommandValue: Hashable, Sendable {
+package enum CommandValue: Hashable, Sendable {
     case string(String)
     case bool(Bool)
     case int(Int64)
@@ -12,7 +12,7 @@ public enum CommandValue: Hashable, Sendable {
     case floats([Double])
 
     /// The text that capabilities compare (`cmd_vartype_stringify`).
-    public var text: String {
+    package var text: String {
         switch self {
         case .string(let text): text
         case .bool(let value): value ? "1" : "0"

@@ -3,7 +3,7 @@ import NIOCore
 
 /// The body of one wire message: the contents of its front segment (the payload) and, for a few types, of its
 /// data segment (src/msg/Message.h).
-public protocol CephMessage: Sendable {
+package protocol CephMessage: Sendable {
     /// `CEPH_MSG_…` or `MSG_…` (src/include/ceph_fs.h, src/msg/Message.h).
     static var type: MessageType { get }
     /// The newest version that this implementation encodes; 1 unless the message overrides it.
@@ -28,57 +28,57 @@ public protocol CephMessage: Sendable {
 }
 
 extension CephMessage {
-    public static var headVersion: UInt16 { 1 }
-    public static var compatVersion: UInt16 { 1 }
+    package static var headVersion: UInt16 { 1 }
+    package static var compatVersion: UInt16 { 1 }
 
-    public var data: ByteBuffer {
+    package var data: ByteBuffer {
         get { ByteBuffer() }
         set {}
     }
 
     /// The versions that `encodePayload` returns if the encoding does not depend on the peer's features.
-    public static var current: MessageVersion {
+    package static var current: MessageVersion {
         MessageVersion(version: headVersion, compatible: compatVersion)
     }
 }
 
 /// The versions in a message's header.
-public struct MessageVersion: Hashable, Sendable {
-    public var version: UInt16
-    public var compatible: UInt16
+package struct MessageVersion: Hashable, Sendable {
+    package var version: UInt16
+    package var compatible: UInt16
 
-    public init(version: UInt16, compatible: UInt16) {
+    package init(version: UInt16, compatible: UInt16) {
         self.version = version
         self.compatible = compatible
     }
 }
 
 /// The number that identifies a message's type.
-public struct MessageType: RawRepresentable, Hashable, Sendable {
-    public let rawValue: UInt16
+package struct MessageType: RawRepresentable, Hashable, Sendable {
+    package let rawValue: UInt16
 
-    public init(rawValue: UInt16) { self.rawValue = rawValue }
-    public init(_ rawValue: UInt16) { self.rawValue = rawValue }
+    package init(rawValue: UInt16) { self.rawValue = rawValue }
+    package init(_ rawValue: UInt16) { self.rawValue = rawValue }
 }
 
 /// A message in transit: its body, and the header fields that are specific to this transmission.
-public struct MessageEnvelope: Sendable {
+package struct MessageEnvelope: Sendable {
     /// The decoded message. Changing it discards ``original``.
-    public var body: any CephMessage { didSet { original = nil } }
+    package var body: any CephMessage { didSet { original = nil } }
     /// The transaction id, chosen by the requester and echoed in the reply; 0 if no reply is expected.
-    public var tid: UInt64
+    package var tid: UInt64
     /// `CEPH_MSG_PRIO_…`
-    public var priority: UInt16
+    package var priority: UInt16
     /// The sender, according to the header.
-    public var source: EntityName
+    package var source: EntityName
     /// The message as received, or nil if it was created locally. Forwarding uses these bytes, which
     /// preserves unknown fields.
-    public private(set) var original: OriginalMessage?
+    package private(set) var original: OriginalMessage?
 
-    public static let defaultPriority: UInt16 = 127
-    public static let highPriority: UInt16 = 196
+    package static let defaultPriority: UInt16 = 127
+    package static let highPriority: UInt16 = 196
 
-    public init(
+    package init(
         _ body: any CephMessage, tid: UInt64 = 0, priority: UInt16 = MessageEnvelope.defaultPriority,
         source: EntityName = EntityName(EntityType(rawValue: 0), 0)
     ) {
@@ -90,7 +90,7 @@ public struct MessageEnvelope: Sendable {
 
     /// Decodes a received message.
     /// - Throws: `CephDecodingError` if the message is corrupt or needs a newer decoder.
-    public init(
+    package init(
         _ original: OriginalMessage, tid: UInt64, priority: UInt16, source: EntityName
     ) throws {
         self.init(try original.decoded(), tid: tid, priority: priority, source: source)
@@ -99,7 +99,7 @@ public struct MessageEnvelope: Sendable {
 
     /// Returns the segments and versions to send to a peer: the original bytes if the peer can decode them,
     /// otherwise a new encoding of ``body``.
-    public func encodedPayload(
+    package func encodedPayload(
         features: CephFeatures = .all
     ) -> (front: ByteBuffer, middle: ByteBuffer, data: ByteBuffer, version: MessageVersion) {
         if let original, original.isReadable(with: features) {

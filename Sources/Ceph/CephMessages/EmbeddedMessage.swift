@@ -7,14 +7,14 @@ import NIOCore
 /// The encoding is that of `encode_message` (src/msg/Message.cc), whichever protocol the two monitors use:
 /// the msgr v1 header (53 bytes), the footer without signature (13 bytes: three u32 checksums and u8 flags),
 /// then the front, middle and data segments, each prefixed with its u32 length.
-public struct EmbeddedMessage: Sendable {
-    public var message: MessageEnvelope
+package struct EmbeddedMessage: Sendable {
+    package var message: MessageEnvelope
     /// The message's sequence number on its connection, from the header.
-    public var sequence: UInt64
+    package var sequence: UInt64
     /// The version in the message's header; nil unless the message was decoded.
-    public private(set) var receivedVersion: UInt16?
+    package private(set) var receivedVersion: UInt16?
 
-    public init(_ message: MessageEnvelope, sequence: UInt64 = 0) {
+    package init(_ message: MessageEnvelope, sequence: UInt64 = 0) {
         self.message = message
         self.sequence = sequence
     }
@@ -37,7 +37,7 @@ extension EmbeddedMessage {
 
     /// - Throws: `CephDecodingError` if the message is corrupt or is itself a forwarding message. No monitor
     ///   nests those, and nesting would let the input drive the recursion arbitrarily deep.
-    public init(from decoder: inout CephDecoder) throws {
+    package init(from decoder: inout CephDecoder) throws {
         let header = try decoder.field("header") { try EmbeddedHeader(from: &$0) }
         try decoder.field("footer") { try $0.skip(13) }
         let front: ByteBuffer = try decoder.decode("front")
@@ -67,7 +67,7 @@ extension EmbeddedMessage {
 
     /// - Parameter features: the receiver's features. A received message is forwarded as its original bytes
     ///   if the receiver can decode them.
-    public func encode(into encoder: inout CephEncoder, features: CephFeatures) {
+    package func encode(into encoder: inout CephEncoder, features: CephFeatures) {
         let (front, middle, data, version) = message.encodedPayload(features: features)
         let header = encoder.bytesWritten { part in
             part.integer(sequence)
@@ -114,7 +114,7 @@ extension EmbeddedHeader {
 
 extension EmbeddedMessage: CustomStringConvertible {
     /// The message as Ceph prints it: its contents, then the version in its header.
-    public var description: String {
+    package var description: String {
         let version = receivedVersion ?? message.body.encodedPayload().version.version
         return "\(message)" + (version == 0 ? "" : " v\(version)")
     }

@@ -12,7 +12,7 @@ extension EntityName {
 
 extension MessageEnvelope: CustomStringConvertible {
     /// As Ceph prints a message, without the version that it has on the wire.
-    public var description: String {
+    package var description: String {
         (body as? any EnvelopeDescribed)?.described(tid: tid, source: source) ?? "\(body)"
     }
 }

@@ -6,56 +6,56 @@ import CephEncoding
 ///
 /// The rules are at least as strict as those of Ceph's monitor (`Monitor::dispatch_op` and the services'
 /// `preprocess_…`).
-public struct MessageAccess: Hashable, Sendable {
+package struct MessageAccess: Hashable, Sendable {
     /// A mask of the entity types that may send the message; 0 for none.
-    public let senders: EntityType
+    package let senders: EntityType
     /// Whether an unauthenticated peer may send the message.
-    public var allowsUnauthenticated = false
+    package var allowsUnauthenticated = false
     /// Whether the sender must be a monitor in the monmap. Monitors outside the monmap can still ask to join
     /// it.
-    public var isForMembers = false
+    package var isForMembers = false
     /// The service and permissions that the sender's caps must grant; `""` if no caps are required.
-    public var service = ""
-    public var permissions: CapPermissions = []
+    package var service = ""
+    package var permissions: CapPermissions = []
     /// A description of any further requirements, which depend on the message's contents.
-    public var further = ""
+    package var further = ""
 
     private init(senders: EntityType) { self.senders = senders }
 
     /// No peer may send the message to a monitor: it is obsolete, or is only addressed to other programs.
-    public static let nobody = MessageAccess(senders: EntityType(rawValue: 0))
+    package static let nobody = MessageAccess(senders: EntityType(rawValue: 0))
 
     /// Unauthenticated peers may send the message, as authentication and pings require.
-    public static let anyPeer: MessageAccess = {
+    package static let anyPeer: MessageAccess = {
         var access = MessageAccess(senders: .any)
         access.allowsUnauthenticated = true
         return access
     }()
 
     /// Only monitors may send the message: peers that authenticated with the shared `mon.` key.
-    public static let monitors = only(.mon, "mon", .execute)
+    package static let monitors = only(.mon, "mon", .execute)
 
     /// Only monitors that are in the monmap may send the message.
-    public static let members: MessageAccess = {
+    package static let members: MessageAccess = {
         var access = monitors
         access.isForMembers = true
         return access
     }()
 
     /// Any authenticated peer may send the message. The caps that it needs, if any, depend on its contents.
-    public static func anyone(further: String = "") -> MessageAccess {
+    package static func anyone(further: String = "") -> MessageAccess {
         var access = MessageAccess(senders: .any)
         access.further = further
         return access
     }
 
     /// Any peer with the given caps may send the message.
-    public static func anyone(_ service: String, _ permissions: CapPermissions) -> MessageAccess {
+    package static func anyone(_ service: String, _ permissions: CapPermissions) -> MessageAccess {
         only(.any, service, permissions)
     }
 
     /// Only entities of the given type, with the given caps, may send the message.
-    public static func only(
+    package static func only(
         _ senders: EntityType, _ service: String, _ permissions: CapPermissions
     ) -> MessageAccess {
         var access = MessageAccess(senders: senders)
@@ -64,9 +64,9 @@ public struct MessageAccess: Hashable, Sendable {
         return access
     }
 
-    public func admits(_ kind: EntityType) -> Bool { senders.rawValue & kind.rawValue != 0 }
+    package func admits(_ kind: EntityType) -> Bool { senders.rawValue & kind.rawValue != 0 }
 
     /// Whether a peon may forward the message to the leader on its sender's behalf. Messages between monitors
     /// are never forwarded.
-    public var isForwardable: Bool { !allowsUnauthenticated && senders != .mon && senders.rawValue != 0 }
+    package var isForwardable: Bool { !allowsUnauthenticated && senders != .mon && senders.rawValue != 0 }
 }

@@ -2,8 +2,8 @@ import CephEncoding
 import NIOCore
 
 /// All message types that this module decodes.
-public enum MessageCatalog {
-    public static let all: [any CephMessage.Type] = [
+package enum MessageCatalog {
+    package static let all: [any CephMessage.Type] = [
         QuorumMessages.all, ClientMessages.all, OSDMessages.all, MDSMessages.all, ManagerMessages.all,
         NVMeofMessages.all,
     ].flatMap(\.self)
@@ -20,7 +20,7 @@ public enum MessageCatalog {
     }()
 
     /// Returns the message type with this number, or nil if the number is unknown.
-    public static func message(of type: MessageType) -> (any CephMessage.Type)? {
+    package static func message(of type: MessageType) -> (any CephMessage.Type)? {
         Int(type.rawValue) < byType.count ? byType[Int(type.rawValue)] : nil
     }
 
@@ -34,7 +34,7 @@ public enum MessageCatalog {
     ///   - features: the sender's feature bits.
     /// - Returns: an ``UnknownMessage`` for a type that is not in ``all``.
     /// - Throws: `CephDecodingError` if the message is corrupt or needs a newer decoder.
-    public static func decode(
+    package static func decode(
         type: MessageType, version: UInt16, compatible: UInt16 = 0, front: ByteBuffer,
         data: ByteBuffer = ByteBuffer(), features: CephFeatures = .all
     ) throws -> any CephMessage {
@@ -58,7 +58,7 @@ public enum MessageCatalog {
 
 extension CephMessage {
     /// The message's type number. For an ``UnknownMessage``, this is the number that was received.
-    public var messageType: MessageType { self.as(UnknownMessage.self)?.unknownType ?? Self.type }
+    package var messageType: MessageType { self.as(UnknownMessage.self)?.unknownType ?? Self.type }
 
     /// Equivalent to `as?` without the cost of a dynamic cast, for code that runs on every request.
     @inlinable
@@ -68,7 +68,7 @@ extension CephMessage {
     }
 
     /// The front segment for a peer with these features, and its versions.
-    public func encodedPayload(features: CephFeatures = .all) -> (front: ByteBuffer, version: MessageVersion)
+    package func encodedPayload(features: CephFeatures = .all) -> (front: ByteBuffer, version: MessageVersion)
     {
         // Most messages fit in 512 bytes; reserving them avoids up to six reallocations.
         var encoder = CephEncoder(features: features, level: features.readableRelease, capacity: 512)

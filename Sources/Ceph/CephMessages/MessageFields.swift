@@ -3,10 +3,10 @@ import CephEncoding
 import NIOCore
 
 /// `entity_inst_t`: a name and an address, as old messages have them.
-public typealias EntityInstance = Pair<EntityName, EntityAddress>
+package typealias EntityInstance = Pair<EntityName, EntityAddress>
 
 extension Pair where First == EntityName, Second == EntityAddress {
-    public init() { self.init(EntityName(EntityType(rawValue: 0), 0), EntityAddress()) }
+    package init() { self.init(EntityName(EntityType(rawValue: 0), 0), EntityAddress()) }
 }
 
 extension CephDecoder {

@@ -3,16 +3,16 @@ import CephPlacement
 import NIOCore
 
 /// A message's segments as its sender wrote them.
-public final class OriginalMessage: Sendable {
-    public let type: MessageType
-    public let version: MessageVersion
-    public let front: ByteBuffer
-    public let middle: ByteBuffer
-    public let data: ByteBuffer
+package final class OriginalMessage: Sendable {
+    package let type: MessageType
+    package let version: MessageVersion
+    package let front: ByteBuffer
+    package let middle: ByteBuffer
+    package let data: ByteBuffer
     /// The features that the sender encoded the message for.
-    public let features: CephFeatures
+    package let features: CephFeatures
 
-    public init(
+    package init(
         type: MessageType, version: MessageVersion, front: ByteBuffer, middle: ByteBuffer = ByteBuffer(),
         data: ByteBuffer = ByteBuffer(), features: CephFeatures = .all
     ) {

@@ -1,22 +1,22 @@
 import CephEncoding
 
 /// A message for one of the services, which a peon forwards to the leader (src/messages/PaxosServiceMessage.h).
-public protocol PaxosServiceMessage: CephMessage {
+package protocol PaxosServiceMessage: CephMessage {
     var paxos: PaxosServiceHeader { get set }
 }
 
 /// The header that starts every ``PaxosServiceMessage``. On the wire: version u64, session_mon i16,
 /// session_mon_tid u64.
-public struct PaxosServiceHeader: Hashable, Sendable {
+package struct PaxosServiceHeader: Hashable, Sendable {
     /// The sender's version of the service's state. The service defers the message until it has that version
     /// or a newer one.
-    public var version: UInt64
+    package var version: UInt64
     /// The monitor that forwarded the message. No longer used; always -1.
-    public var sessionMon: Int16
+    package var sessionMon: Int16
     /// The tid of the forwarding monitor: no longer used, 0.
-    public var sessionMonTid: UInt64
+    package var sessionMonTid: UInt64
 
-    public init(version: UInt64 = 0, sessionMon: Int16 = -1, sessionMonTid: UInt64 = 0) {
+    package init(version: UInt64 = 0, sessionMon: Int16 = -1, sessionMonTid: UInt64 = 0) {
         self.version = version
         self.sessionMon = sessionMon
         self.sessionMonTid = sessionMonTid
@@ -24,13 +24,13 @@ public struct PaxosServiceHeader: Hashable, Sendable {
 }
 
 extension PaxosServiceHeader: CephCodable {
-    public init(from decoder: inout CephDecoder) throws {
+    package init(from decoder: inout CephDecoder) throws {
         version = try decoder.decode("version")
         sessionMon = try decoder.decode("session_mon")
         sessionMonTid = try decoder.decode("session_mon_tid")
     }
 
-    public func encode(into encoder: inout CephEncoder) {
+    package func encode(into encoder: inout CephEncoder) {
         encoder.integer(version)
         encoder.integer(sessionMon)
         encoder.integer(sessionMonTid)

@@ -8,9 +8,9 @@ import NIOCore
 ///
 /// A lossless connection is the same object for as long as the session lasts, through any number of
 /// sockets. A lossy one ends with its socket.
-public final class Connection: Sendable {
+package final class Connection: Sendable {
     /// An id that is never reused within this process.
-    public let id: UInt64
+    package let id: UInt64
     let messenger: Messenger
     /// The addresses that were connected to; nil if the peer connected to this side.
     let target: EntityAddressVector?
@@ -40,42 +40,42 @@ public final class Connection: Sendable {
     // MARK: the peer
 
     /// The peer's name; its number is -1 until the peer has sent it.
-    public var peerName: EntityName { state.withLockedValue { $0.peerName } }
-    public var peerType: EntityType { state.withLockedValue { $0.peerName.type } }
+    package var peerName: EntityName { state.withLockedValue { $0.peerName } }
+    package var peerType: EntityType { state.withLockedValue { $0.peerName.type } }
     /// The peer's addresses, as it has sent them or as they were connected to.
-    public var peerAddresses: EntityAddressVector { state.withLockedValue { $0.peerAddresses } }
+    package var peerAddresses: EntityAddressVector { state.withLockedValue { $0.peerAddresses } }
     /// The remote address of the socket; blank if there is no socket.
-    public var socketAddress: EntityAddress { state.withLockedValue { $0.socketAddress } }
+    package var socketAddress: EntityAddress { state.withLockedValue { $0.socketAddress } }
     /// The global id that a monitor gave the peer; 0 if it has none.
-    public var peerGlobalID: UInt64 { state.withLockedValue { $0.authentication?.globalID ?? 0 } }
+    package var peerGlobalID: UInt64 { state.withLockedValue { $0.authentication?.globalID ?? 0 } }
     /// The features that both sides support; empty until a session has been opened.
-    public var features: CephFeatures { state.withLockedValue { $0.features } }
+    package var features: CephFeatures { state.withLockedValue { $0.features } }
     /// The peer's authenticated identity. Nil before authentication, and for clients of msgr v1, which authenticate by
     /// messages.
-    public var auth: AuthResult? { state.withLockedValue { $0.authentication } }
-    public var isV2: Bool { state.withLockedValue { $0.isV2 } }
-    public var mode: ConnectionMode { state.withLockedValue { $0.mode } }
-    public var isLossy: Bool { state.withLockedValue { $0.isLossy } }
+    package var auth: AuthResult? { state.withLockedValue { $0.authentication } }
+    package var isV2: Bool { state.withLockedValue { $0.isV2 } }
+    package var mode: ConnectionMode { state.withLockedValue { $0.mode } }
+    package var isLossy: Bool { state.withLockedValue { $0.isLossy } }
     /// The size of the messages that are queued for the peer.
-    public var waitingBytes: Int { state.withLockedValue { $0.session.queue.bytes } }
+    package var waitingBytes: Int { state.withLockedValue { $0.session.queue.bytes } }
     /// Whether messages can be sent now.
-    public var isReady: Bool { state.withLockedValue { $0.phase == .ready } }
-    public var isClosed: Bool { state.withLockedValue { $0.phase == .closed } }
+    package var isReady: Bool { state.withLockedValue { $0.phase == .ready } }
+    package var isClosed: Bool { state.withLockedValue { $0.phase == .closed } }
     /// When the peer last sent a keepalive, and when it last answered one (by the time in this side's keepalive).
-    public var lastKeepalive: NIODeadline { state.withLockedValue { $0.lastKeepalive } }
-    public var lastKeepaliveAcknowledgement: UTime {
+    package var lastKeepalive: NIODeadline { state.withLockedValue { $0.lastKeepalive } }
+    package var lastKeepaliveAcknowledgement: UTime {
         state.withLockedValue { $0.lastKeepaliveAcknowledgement }
     }
 
     /// The former local addresses through which the peer connected; nil unless this side has moved since.
-    public var reached: EntityAddressVector? {
+    package var reached: EntityAddressVector? {
         announced.flatMap { $0 == messenger.ownAddresses ? nil : $0 }
     }
 
     // MARK: sending and closing
 
     /// Sends a message, after those with the same or a higher priority. On a closed connection it is dropped.
-    public func send(_ envelope: MessageEnvelope) {
+    package func send(_ envelope: MessageEnvelope) {
         let (isLossy, features, count, bytes) = state.withLockedValue { state in
             let known = state.isLossy && state.phase == .ready ? state.features : nil
             return (state.isLossy, known, state.session.queue.count, state.session.queue.bytes)
@@ -97,17 +97,17 @@ public final class Connection: Sendable {
     }
 
     /// Sends a keepalive to the peer.
-    public func sendKeepalive() { act { $0.requestKeepalive() } }
+    package func sendKeepalive() { act { $0.requestKeepalive() } }
 
     /// Starts a connection attempt now, unless one is running, because the peer is waiting for this side to connect.
     func wake() { act { $0.wake() } }
 
     /// Closes the connection without notifying the dispatcher. The peer may connect again.
-    public func markDown() { messenger.close(self, notifying: nil) }
+    package func markDown() { messenger.close(self, notifying: nil) }
 
     /// Marks the peer as authenticated by `MAuth` messages, as msgr v1 clients are. Until then the limits and the
     /// timeout for unauthenticated peers apply.
-    public func markAuthenticated() {
+    package func markAuthenticated() {
         state.withLockedValue { $0.transport }?.run {
             $0.markAuthenticated()
             $0.process()
@@ -125,13 +125,13 @@ public final class Connection: Sendable {
 }
 
 extension Connection: Hashable {
-    public static func == (left: Connection, right: Connection) -> Bool { left === right }
-    public func hash(into hasher: inout Hasher) { hasher.combine(id) }
+    package static func == (left: Connection, right: Connection) -> Bool { left === right }
+    package func hash(into hasher: inout Hasher) { hasher.combine(id) }
 }
 
 extension Connection: CustomStringConvertible {
     /// `mon.1 [v2:…,v1:…] (connection 7)`
-    public var description: String {
+    package var description: String {
         let (name, addresses) = state.withLockedValue { ($0.peerName, $0.peerAddresses) }
         return "\(name) \(addresses) (connection \(id))"
     }

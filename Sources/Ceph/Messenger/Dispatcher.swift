@@ -2,7 +2,7 @@ import CephMessages
 
 /// The receiver of a messenger's messages. Its methods are called on the event loop of the connection's socket,
 /// serially for each connection, and must not block.
-public protocol Dispatcher: Sendable {
+package protocol Dispatcher: Sendable {
     /// A session has opened, or has reopened after a reset or a broken socket.
     func messengerReady(_ connection: Connection)
     /// A message has arrived.
@@ -19,12 +19,12 @@ public protocol Dispatcher: Sendable {
 }
 
 extension Dispatcher {
-    public func interrupted(_ connection: Connection) {}
-    public func failed(_ connection: Connection, _ reason: String) {}
+    package func interrupted(_ connection: Connection) {}
+    package func failed(_ connection: Connection, _ reason: String) {}
 }
 
 /// The reason for a reset.
-public enum ResetKind: Hashable, Sendable {
+package enum ResetKind: Hashable, Sendable {
     /// A lossy connection has ended, and its queued messages are lost (`ms_handle_reset`).
     case lossy
     /// The peer has lost the session. Queued messages are lost, but the connection continues

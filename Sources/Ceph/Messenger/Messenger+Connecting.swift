@@ -12,7 +12,7 @@ extension Messenger {
     ///
     /// The first address of msgr v2 is used, or else that of v1. A side that listens with v1 alone uses v1 for lossless
     /// peers. Attempts continue until ``Connection/markDown()``.
-    public func connect(to addresses: EntityAddressVector, type: EntityType) -> Connection {
+    package func connect(to addresses: EntityAddressVector, type: EntityType) -> Connection {
         let policy = policy(for: type)
         let addresses = policy.isLossy ? addresses : registryKey(addresses)
         let (connection, isNew) = registry.withLockedValue { registry in
@@ -164,7 +164,7 @@ extension Messenger {
     }
 
     /// Closes the connections to unreachable monitors whose addresses are not in `known`.
-    public func giveUpMonitors(except known: Set<EntityAddressVector>) {
+    package func giveUpMonitors(except known: Set<EntityAddressVector>) {
         let known = Set(known.map(registryKey))
         for connection in connections where connection.peerType == .mon {
             let isLost = connection.state.withLockedValue { $0.phase != .ready }

@@ -9,7 +9,7 @@ extension Messenger {
     /// - Parameters:
     ///   - parts: `listen_sockets`, `connections`, `anon_conns`, `accepting_conns`, `deleted_conns`, or `all`.
     ///   - withTCP: whether to include the kernel's TCP statistics for each socket.
-    public func dump(to formatter: inout CephFormatter, parts: Set<String>, withTCP: Bool) {
+    package func dump(to formatter: inout CephFormatter, parts: Set<String>, withTCP: Bool) {
         let (listeners, lossless, lossy, accepting) = registry.withLockedValue {
             ($0.listeners.count, Array($0.byAddresses.values), Array($0.anonymous), Array($0.accepting))
         }

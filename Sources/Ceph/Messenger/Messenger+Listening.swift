@@ -12,7 +12,7 @@ extension Messenger {
     /// Listens at each of the addresses, with msgr v1 or v2 by their kind. Port 0 selects a free port. Must
     /// be called before the first connection.
     /// - Parameter announced: the addresses to announce instead (`public_bind_addr`), for use with NAT.
-    public func bind(
+    package func bind(
         _ addresses: EntityAddressVector, announcing announced: EntityAddressVector? = nil
     ) async throws {
         var bound = addresses
@@ -35,7 +35,7 @@ extension Messenger {
     /// address, so connections to them are reopened; all others stay open.
     ///
     /// After an error it can be called again. Until it succeeds, sockets at earlier addresses stay open.
-    public func move(to addresses: EntityAddressVector, announcing announced: EntityAddressVector)
+    package func move(to addresses: EntityAddressVector, announcing announced: EntityAddressVector)
         async throws
     {
         announce(announced)
@@ -52,7 +52,7 @@ extension Messenger {
 
     /// Announces new addresses to peers. Connections to other monitors are reopened after their queues have been sent,
     /// because a queued message may report the move.
-    public func announce(_ addresses: EntityAddressVector) {
+    package func announce(_ addresses: EntityAddressVector) {
         guard ownAddresses != addresses else { return }
         own.withLockedValue { $0 = addresses }
         for connection in connections where connection.peerType == .mon { retire(connection) }
@@ -60,7 +60,7 @@ extension Messenger {
 
     /// Keeps the current listeners open across ``move(to:announcing:)``. Peers that connect through them are given the
     /// former addresses, because they would reject any others.
-    public func keepAddresses() {
+    package func keepAddresses() {
         let own = ownAddresses
         registry.withLockedValue { registry in
             for listener in registry.listeners where registry.former[listener.address] == nil {
@@ -71,7 +71,7 @@ extension Messenger {
 
     /// Also listens at former addresses of this side.
     /// - Parameter announced: the addresses that peers look for.
-    public func listen(atFormer addresses: EntityAddressVector, announcing announced: EntityAddressVector)
+    package func listen(atFormer addresses: EntityAddressVector, announcing announced: EntityAddressVector)
         async throws
     {
         for address in addresses.addresses {
@@ -81,7 +81,7 @@ extension Messenger {
     }
 
     /// Closes the sockets at earlier addresses. Connections that they accepted stay open.
-    public func leaveFormerAddresses() async {
+    package func leaveFormerAddresses() async {
         let former = registry.withLockedValue { registry in
             defer { registry.former = [:] }
             return registry.former

@@ -10,8 +10,8 @@ import SystemSupport
 ///
 /// It speaks msgr v2.1 and v1, as either side, with Ceph's own programs. Everything runs on the event loops
 /// of `group`; calls may come from any thread.
-public final class Messenger: Sendable {
-    public let configuration: MessengerConfiguration
+package final class Messenger: Sendable {
+    package let configuration: MessengerConfiguration
     let dispatcher: any Dispatcher
     let group: any EventLoopGroup
     /// The event loops for unauthenticated peers; nil if they share the loops of `group`.
@@ -69,7 +69,7 @@ public final class Messenger: Sendable {
     ///   - configuration: this side's identity, and its policies for peers.
     ///   - dispatcher: receives the messages.
     ///   - dispatcherLoop: the loop of `group` on which `dispatcher` works on them, if there is one.
-    public init(
+    package init(
         group: any EventLoopGroup, unauthenticatedGroup: (any EventLoopGroup)? = nil,
         configuration: MessengerConfiguration, dispatcher: any Dispatcher,
         dispatcherLoop: (any EventLoop)? = nil
@@ -96,25 +96,25 @@ public final class Messenger: Sendable {
     }
 
     /// The total size of the messages that are queued on lossy connections.
-    public var waitingBytes: Int { outgoing.waitingBytes }
+    package var waitingBytes: Int { outgoing.waitingBytes }
 
     /// The addresses at which this side listens, or the one that peers see.
-    public var ownAddresses: EntityAddressVector { own.withLockedValue { $0 } }
+    package var ownAddresses: EntityAddressVector { own.withLockedValue { $0 } }
 
     /// This side's name for peers: the configured one, or the last that ``rename(to:)`` set.
-    public var name: EntityName {
+    package var name: EntityName {
         EntityName(configuration.name.type, number.withLockedValue { $0 })
     }
 
     /// Changes the number in this messenger's entity name, such as a monitor's rank. Peers learn the name
     /// when a session begins, so every connection is closed.
-    public func rename(to number: Int64) {
+    package func rename(to number: Int64) {
         self.number.withLockedValue { $0 = number }
         for connection in connections { close(connection, notifying: .lossy) }
     }
 
     /// Applies `policy` to new msgr v1 connections. Open connections are unaffected.
-    public func adopt(_ policy: AuthPolicy) { authPolicy.withLockedValue { $0 = policy } }
+    package func adopt(_ policy: AuthPolicy) { authPolicy.withLockedValue { $0 = policy } }
 
     /// The configured policies, with the features that ``require(_:)`` has added.
     var policies: PolicySet { currentPolicies.withLockedValue { $0 } }
@@ -123,7 +123,7 @@ public final class Messenger: Sendable {
 
     /// Requires features of new peers, by type, in addition to the configured ones. Each call replaces the
     /// previous one. Open connections are unaffected.
-    public func require(_ features: [EntityType: CephFeatures]) {
+    package func require(_ features: [EntityType: CephFeatures]) {
         var policies = configuration.policies
         for (type, needed) in features {
             var policy = policies[type]
@@ -134,7 +134,7 @@ public final class Messenger: Sendable {
     }
 
     /// All connections with a session.
-    public var connections: [Connection] {
+    package var connections: [Connection] {
         registry.withLockedValue { Array($0.byAddresses.values) + Array($0.anonymous) }
     }
 
@@ -163,7 +163,7 @@ public final class Messenger: Sendable {
     // MARK: shutdown
 
     /// Closes all listeners and connections without notifying the dispatcher.
-    public func shutdown() async {
+    package func shutdown() async {
         mapSends.removeAll()
         refuseNewPeers()
         let listeners = registry.withLockedValue { registry in
@@ -185,14 +185,14 @@ public final class Messenger: Sendable {
     }
 
     /// Refuses new peers before a shutdown, so that they try another monitor immediately.
-    public func refuseNewPeers() { registry.withLockedValue { $0.isClosed = true } }
+    package func refuseNewPeers() { registry.withLockedValue { $0.isClosed = true } }
 
     var isClosed: Bool { registry.withLockedValue { $0.isClosed } }
 
     // MARK: counters
 
     /// The groups `AsyncMessenger::Worker-…`, one for each event loop, and those of the throttles.
-    public var counters: [PerfCounter] {
+    package var counters: [PerfCounter] {
         let throttles = [configuration.dispatchThrottle] + configuration.throttles.values
         var seen: Set<ObjectIdentifier> = []
         return loops.flatMap(\.counters.counters)

@@ -3,70 +3,70 @@ import CephEncoding
 import NIOCore
 
 /// The identity of a messenger, and its policies for peers. The defaults are those of Ceph's options.
-public struct MessengerConfiguration: Sendable {
+package struct MessengerConfiguration: Sendable {
     /// `mon.0`; a client without a number has -1.
-    public var name: EntityName
+    package var name: EntityName
     /// Distinguishes this process from earlier ones where it has no fixed port; 0 for a monitor.
-    public var nonce: UInt32
-    public var policies: PolicySet
+    package var nonce: UInt32
+    package var policies: PolicySet
     /// Limits the messages in memory, by type of peer.
-    public var throttles: [EntityType: MessageThrottle] = [:]
+    package var throttles: [EntityType: MessageThrottle] = [:]
     /// `ms_dispatch_throttle_bytes`: limits all messages in memory.
-    public var dispatchThrottle: MessageThrottle
+    package var dispatchThrottle: MessageThrottle
     /// Peer types whose messages are never throttled, because they must not be delayed.
-    public var unthrottled: Set<EntityType> = []
+    package var unthrottled: Set<EntityType> = []
     /// The initial requirements for peers that speak msgr v1; see ``Messenger/adopt(_:)``.
-    public var authPolicy: AuthPolicy
+    package var authPolicy: AuthPolicy
     /// Authenticates peers that connect to this side. Without one, none can.
-    public var authServer: (any AuthServer)?
+    package var authServer: (any AuthServer)?
     /// Authenticates this side to the peers that it connects to. Without one, it cannot connect.
-    public var authClient: (any AuthClient)?
+    package var authClient: (any AuthClient)?
     /// msgr v1: the version of the protocol between programs of this one's type.
-    public var clusterProtocol: UInt32 = V1ProtocolVersion.mon
+    package var clusterProtocol: UInt32 = V1ProtocolVersion.mon
     /// msgr v2: which connections are compressed.
-    public var compression = CompressionPolicy()
+    package var compression = CompressionPolicy()
     /// The largest message in bytes.
-    public var maximumMessageSize: UInt64 = 256 << 20
+    package var maximumMessageSize: UInt64 = 256 << 20
     /// A lossy connection is closed when more messages than this are queued for its peer.
-    public var maximumQueuedMessages = 20_000
+    package var maximumQueuedMessages = 20_000
     /// The backlog in bytes above which the peer of a lossy connection must catch up, or is closed.
-    public var maximumQueuedBytes = 64 << 20
+    package var maximumQueuedBytes = 64 << 20
     /// The backlog of all lossy connections above which those without progress are closed.
-    public var maximumQueuedBytesOfAll = 256 << 20
+    package var maximumQueuedBytesOfAll = 256 << 20
     /// The period over which a peer's progress is judged.
-    public var slowPeerTimeout = TimeAmount.seconds(5)
+    package var slowPeerTimeout = TimeAmount.seconds(5)
     /// The number of unfinished requests at which this side stops reading from a peer.
-    public var maximumRequests = 10_000
-    public var maximumRequestBytes = 32 << 20
+    package var maximumRequests = 10_000
+    package var maximumRequestBytes = 32 << 20
     /// The limit on the bytes of partly received messages, summed over all peers.
-    public var maximumArrivingBytes = 64 << 20
+    package var maximumArrivingBytes = 64 << 20
     /// Limits for peers that connect to this side.
-    public var sockets = SocketLimits()
-    public var socketOptions = SocketOptions()
+    package var sockets = SocketLimits()
+    package var socketOptions = SocketOptions()
 
     /// `ms_connection_ready_timeout`: the time allowed from opening the socket to opening the session.
-    public var readyTimeout: TimeAmount = .seconds(10)
+    package var readyTimeout: TimeAmount = .seconds(10)
     /// How long connecting the socket may take. The handshake then has until ``readyTimeout``.
-    public var connectTimeout: TimeAmount = .seconds(10)
+    package var connectTimeout: TimeAmount = .seconds(10)
     /// `ms_connection_idle_timeout`: how long a socket may neither send nor receive.
-    public var idleTimeout: TimeAmount = .seconds(900)
+    package var idleTimeout: TimeAmount = .seconds(900)
     /// `ms_initial_backoff`: the pause after a failed attempt. It doubles each time, up to `ms_max_backoff`.
-    public var initialBackoff: TimeAmount = .milliseconds(200)
-    public var maximumBackoff: TimeAmount = .seconds(15)
+    package var initialBackoff: TimeAmount = .milliseconds(200)
+    package var maximumBackoff: TimeAmount = .seconds(15)
     /// How long sent bytes may stay unconfirmed before a lossless session's socket breaks
     /// (`TCP_USER_TIMEOUT`), so that the session resumes soon after a failure of the network. With nil, the
     /// kernel retransmits at growing intervals. Lossy sessions have no such timeout, because their peers may
     /// just be slow.
-    public var unsentTimeout: TimeAmount? = .seconds(30)
+    package var unsentTimeout: TimeAmount? = .seconds(30)
     /// How long an acknowledgement may wait for a message that can carry it.
-    public var acknowledgementDelay: TimeAmount = .milliseconds(50)
+    package var acknowledgementDelay: TimeAmount = .milliseconds(50)
 
     /// Called with log lines and Ceph's level for each (0 for errors, 1 for the state of connections).
-    public var log: (@Sendable (_ level: Int, _ line: String) -> Void)?
+    package var log: (@Sendable (_ level: Int, _ line: String) -> Void)?
     /// Log lines above this level are not formatted.
-    public var logLevel = Int.max
+    package var logLevel = Int.max
 
-    public init(
+    package init(
         name: EntityName, nonce: UInt32 = 0, policies: PolicySet, authServer: (any AuthServer)? = nil,
         authClient: (any AuthClient)? = nil
     ) {
@@ -83,7 +83,7 @@ public struct MessengerConfiguration: Sendable {
     /// - Parameters:
     ///   - clientBytes: `mon_client_bytes`
     ///   - daemonBytes: `mon_daemon_bytes`
-    public static func monitor(
+    package static func monitor(
         rank: Int64, authServer: any AuthServer, authClient: any AuthClient, clientBytes: Int = 100 << 20,
         daemonBytes: Int = 400 << 20
     ) -> MessengerConfiguration {

@@ -2,19 +2,19 @@ import NIOCore
 import NIOPosix
 
 /// The options set on each socket.
-public struct SocketOptions: Hashable, Sendable {
+package struct SocketOptions: Hashable, Sendable {
     /// `ms_tcp_nodelay`: disables Nagle's algorithm, so that small messages are sent immediately.
-    public var noDelay: Bool
+    package var noDelay: Bool
     /// `ms_tcp_rcvbuf`: the size of the kernel's receive buffer; 0 for the kernel's default.
-    public var receiveBuffer: Int
+    package var receiveBuffer: Int
     /// `ms_tcp_listen_backlog`: how many peers may wait to be accepted.
-    public var backlog: Int
+    package var backlog: Int
     /// `ms_bind_before_connect`: whether outgoing connections use the listening address as their source.
-    public var bindsBeforeConnect = false
+    package var bindsBeforeConnect = false
     /// `mon_use_min_delay_socket`: whether packets between monitors are marked as network control traffic.
-    public var prioritizesMonitors = false
+    package var prioritizesMonitors = false
 
-    public init(noDelay: Bool = true, receiveBuffer: Int = 0, backlog: Int = 512) {
+    package init(noDelay: Bool = true, receiveBuffer: Int = 0, backlog: Int = 512) {
         self.noDelay = noDelay
         self.receiveBuffer = receiveBuffer
         self.backlog = backlog

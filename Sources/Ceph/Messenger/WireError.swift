@@ -1,13 +1,13 @@
 /// The reason why a connection cannot continue: the peer broke the protocol, exceeded a limit, or failed to
 /// authenticate.
-public struct WireError: Error, Hashable, Sendable, CustomStringConvertible {
-    public let description: String
+package struct WireError: Error, Hashable, Sendable, CustomStringConvertible {
+    package let description: String
     /// A positive errno if the peer refused this side's authentication, or if this side has no key for it.
-    public let authenticationErrno: Int32?
+    package let authenticationErrno: Int32?
     /// Whether the socket closed without a protocol error.
     let isEnd: Bool
 
-    public init(_ description: String, authenticationErrno: Int32? = nil) {
+    package init(_ description: String, authenticationErrno: Int32? = nil) {
         self.init(description, authenticationErrno: authenticationErrno, isEnd: false)
     }
 

@@ -1,6 +1,6 @@
 /// Bugs that are injected into a monitor to verify that the simulator's invariant checks catch them. Only
 /// tests and `monsim` inject any, and only builds with `FAULT_INJECTION` contain them (see `Package.swift`).
-public enum InjectedFault: String, CaseIterable, Sendable {
+package enum InjectedFault: String, CaseIterable, Sendable {
     /// A peon follows a lower proposal number than it promised, and accepts values under it, from any leader,
     /// past or present.
     case acceptLowerNumber = "accept-lower-number"
@@ -63,7 +63,7 @@ public enum InjectedFault: String, CaseIterable, Sendable {
     case trimNewest = "trim-newest"
 
     /// Whether this build contains the faults.
-    public static var isCompiledIn: Bool {
+    package static var isCompiledIn: Bool {
         #if FAULT_INJECTION
             true
         #else
@@ -72,7 +72,7 @@ public enum InjectedFault: String, CaseIterable, Sendable {
     }
 
     /// Whether the monitor's own invariant checks catch this fault.
-    public var isCaughtByMonitor: Bool {
+    package var isCaughtByMonitor: Bool {
         switch self {
         case .acceptLowerNumber, .commitWithMinority, .electOnEvenEpoch, .commitUnderOldLease, .voteTwice,
             .winWithMinority, .reuseVersion, .leadUnpromised, .overlapRounds, .keepLeaseWhenAccepting,

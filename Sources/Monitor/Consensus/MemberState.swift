@@ -1,5 +1,5 @@
 /// The states of a monitor (`Monitor::STATE_*`).
-public enum MemberState: String, Sendable {
+package enum MemberState: String, Sendable {
     case initializing = "init"
     case probing
     case synchronizing

@@ -2,7 +2,7 @@ import Consensus
 
 extension Monitor {
     /// Returns a prefix with the monitor's name, rank and state, such as `mon.a@0(leader) e3 `.
-    public func logPrefix(for subsystem: LogSubsystem) -> String {
+    package func logPrefix(for subsystem: LogSubsystem) -> String {
         let base = "mon.\(name)@\(rank)(\(state.rawValue))"
         switch subsystem {
         case .mon: return "\(base) e\(monmap.epoch) "

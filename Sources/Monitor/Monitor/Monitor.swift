@@ -14,14 +14,14 @@ import NIOCore
 /// This class holds the monitor's identity and options, and connects the components that do the work.
 ///
 /// Not thread-safe: one thread or one event loop owns it.
-public final class Monitor {
+package final class Monitor {
 
-    public typealias State = MemberState
+    package typealias State = MemberState
 
     // MARK: Identity and state
 
-    public let environment: any Environment
-    public let name: String
+    package let environment: any Environment
+    package let name: String
     /// The monotonic time at which this monitor was created.
     let began: Duration
     private let initialMonMap: MonMap
@@ -30,23 +30,23 @@ public final class Monitor {
     /// The quorum that an offline monitor reports in place of its own.
     var recordedQuorum: RecordedQuorum?
 
-    public internal(set) var counters = MonitorCounters()
+    package internal(set) var counters = MonitorCounters()
 
     // MARK: Configuration
 
-    public internal(set) var options: MonitorOptions
-    public package(set) var tunables: MonitorTunables {
+    package internal(set) var options: MonitorOptions
+    package var tunables: MonitorTunables {
         didSet { member.tunables = tunables }
     }
     /// The Ceph version that this monitor reports.
-    public internal(set) var version = ProgramVersion.typical(of: .pacific)
+    package internal(set) var version = ProgramVersion.typical(of: .pacific)
     /// The version of the Ceph programs on this host; nil if there are none. Set before the monitor loads.
     package var installedVersion: ProgramVersion?
     /// Handles `ceph tell` commands for this process.
-    public var onTell: TellHandler?
+    package var onTell: TellHandler?
     /// Called when options have changed, by the cluster's configuration or by a command to this monitor
     /// alone.
-    public var onOptionsChanged: (() -> Void)?
+    package var onOptionsChanged: (() -> Void)?
 
     // MARK: Components
 
@@ -61,9 +61,9 @@ public final class Monitor {
     private(set) lazy var gate = RequestGate(monitor: self)
     private(set) lazy var forwarder = RequestForwarder(monitor: self)
     /// The requests in progress.
-    public let operations: OperationTracker
+    package let operations: OperationTracker
     /// The commands of the cluster's release.
-    public internal(set) var commands: CommandRegistry {
+    package internal(set) var commands: CommandRegistry {
         didSet { cachedCommandDescriptions = nil }
     }
     private var cachedCommandDescriptions: ByteBuffer?
@@ -75,14 +75,14 @@ public final class Monitor {
     private(set) lazy var proposer = ServiceProposer(monitor: self)
     private(set) lazy var clusterLogWriter = ClusterLogWriter(monitor: self)
     /// The session with the active manager.
-    public private(set) lazy var manager = ManagerClient(monitor: self)
+    package private(set) lazy var manager = ManagerClient(monitor: self)
     private lazy var tickTimer = OneShotTimer(member)
 
     /// - Parameters:
     ///   - name: `a` for `mon.a`.
     ///   - monmap: from the store or, for its first start, from `mkfs`.
     ///   - moreServices: services besides Ceph's own, for tests.
-    public init(
+    package init(
         name: String, monmap: MonMap, environment: any Environment,
         options: MonitorOptions = MonitorOptions(),
         moreServices: (Monitor) -> [any PaxosService] = { _ in [] }
@@ -110,7 +110,7 @@ public final class Monitor {
 
     /// Reads Paxos and every service from the store (`preinit`).
     /// - Throws: ``MonitorStartError`` if the store is corrupt.
-    public func load() throws {
+    package func load() throws {
         try MonitorStartError.naming { try loadStore() }
     }
 
@@ -127,7 +127,7 @@ public final class Monitor {
     }
 
     /// Starts the monitor with its first turn (`init`).
-    public func start() {
+    package func start() {
         turn {
             scheduleTick()
             member.start { [self] in manager.mapChanged() }
@@ -145,10 +145,10 @@ public final class Monitor {
     }
 
     /// Cancels all timers and waiting requests. The environment is not called afterwards.
-    public func shutDown() { member.shutDown() }
+    package func shutDown() { member.shutDown() }
 
     /// Shuts the monitor down after an error that may leave memory and store inconsistent.
-    public func fail(_ reason: String) { member.fail(reason) }
+    package func fail(_ reason: String) { member.fail(reason) }
 
     /// Stops the services after consensus has shut down.
     func stopWork() {

@@ -11,7 +11,7 @@ import NIOPosix
 import SystemSupport
 
 /// Sends messages to peers. In the daemon, this is the network.
-public protocol MessageTransport: AnyObject, Sendable {
+package protocol MessageTransport: AnyObject, Sendable {
     func send(_ message: MessageEnvelope, toMonitor addresses: EntityAddressVector)
     func send(_ message: MessageEnvelope, on connection: ConnectionID)
     func close(_ connection: ConnectionID)
@@ -28,24 +28,24 @@ public protocol MessageTransport: AnyObject, Sendable {
 }
 
 extension MessageTransport {
-    public func silence(of connection: ConnectionID) -> Duration? { nil }
-    public var unsentBytes: Int { 0 }
-    public func giveUpMonitors(except known: Set<EntityAddressVector>) {}
+    package func silence(of connection: ConnectionID) -> Duration? { nil }
+    package var unsentBytes: Int { 0 }
+    package func giveUpMonitors(except known: Set<EntityAddressVector>) {}
 }
 
 /// The environment of a running monitor: a database with its writer thread, the system clocks, and the one
 /// event loop on which the monitor runs.
-public final class DaemonEnvironment: Environment {
-    public let loop: any EventLoop
+package final class DaemonEnvironment: Environment {
+    package let loop: any EventLoop
     /// The store, open for writing.
-    public let database: any DatabaseStore
+    package let database: any DatabaseStore
     private let sink: any DaemonLog
     private let dataDirectory: String
     private let isSynced: Bool
     private var writer: StoreWriter?
     /// Writes the small files of the data directory in order, so that a slow sync does not block the loop.
     private let fileWriter = DispatchQueue(label: "file-writer")
-    public var transport: (any MessageTransport)?
+    package var transport: (any MessageTransport)?
     var transactionDump: TransactionDump?
     /// Connects to managers; nil in a process without a network.
     var managerLink: ManagerLink?
@@ -63,7 +63,7 @@ public final class DaemonEnvironment: Environment {
     private var distrustedUntil = Duration.zero
     private let timers: LoopTimers
     /// Called once when the monitor stops: with the reason after a failure, or with nil if it was removed.
-    public var onShutdown: ((String?) -> Void)?
+    package var onShutdown: ((String?) -> Void)?
     /// Called when the monitor's addresses change.
     var onMove: ((EntityAddressVector) -> Void)?
     /// Called when the monitor releases its former addresses.
@@ -83,7 +83,7 @@ public final class DaemonEnvironment: Environment {
     /// - Parameters:
     ///   - dataDirectory: `mon_data`, which holds `store.db`.
     ///   - synced: false disables syncs, for benchmarks.
-    public init(
+    package init(
         loop: any EventLoop, store: any DatabaseStore, dataDirectory: String, log: any DaemonLog,
         synced: Bool = true
     ) {
@@ -103,7 +103,7 @@ public final class DaemonEnvironment: Environment {
 
     /// Stops the writer thread after it has written everything. Like every method here, this must be called
     /// on the loop, because a write that was just submitted may not have reached the thread yet.
-    public func close() {
+    package func close() {
         loop.preconditionInEventLoop()
         timers.cancelAll()
         writer?.submit(submitted)
@@ -158,24 +158,24 @@ public final class DaemonEnvironment: Environment {
 
     // MARK: Time
 
-    public var now: UTime { SystemTime.now }
+    package var now: UTime { SystemTime.now }
 
-    public var monotonicTime: Duration { SystemClock.monotonic - started }
+    package var monotonicTime: Duration { SystemClock.monotonic - started }
 
-    public func schedule(after delay: Duration, _ action: @escaping () -> Void) -> TimerID {
+    package func schedule(after delay: Duration, _ action: @escaping () -> Void) -> TimerID {
         let amount = TimeAmount.nanoseconds(
             delay.components.seconds * 1_000_000_000 + delay.components.attoseconds / 1_000_000_000)
         return TimerID(timers.schedule(after: amount, action))
     }
 
-    public func cancel(_ timer: TimerID) { timers.cancel(timer.rawValue) }
+    package func cancel(_ timer: TimerID) { timers.cancel(timer.rawValue) }
 
-    public func randomBytes(_ count: Int) -> [UInt8] {
+    package func randomBytes(_ count: Int) -> [UInt8] {
         var generator = SystemRandomNumberGenerator()
         return (0..<max(0, count)).map { _ in UInt8.random(in: .min ... .max, using: &generator) }
     }
 
-    public func compute<Result: Sendable>(
+    package func compute<Result: Sendable>(
         _ work: @escaping @Sendable () -> Result, completion: @escaping (Result) -> Void
     ) {
         let bound = NIOLoopBound(completion, eventLoop: loop)
@@ -187,11 +187,11 @@ public final class DaemonEnvironment: Environment {
 
     // MARK: Store
 
-    public var store: any KeyValueReader { database }
-    public var storeForCopies: any KeyValueReader { unguardedStore?() ?? database }
-    public var repairObstacle: String? { SelfRepair.obstacle(in: RepairFiles(directory: dataDirectory)) }
+    package var store: any KeyValueReader { database }
+    package var storeForCopies: any KeyValueReader { unguardedStore?() ?? database }
+    package var repairObstacle: String? { SelfRepair.obstacle(in: RepairFiles(directory: dataDirectory)) }
 
-    public func submit(
+    package func submit(
         _ transaction: StoreTransaction, sync: Bool, completion: @escaping (StoreError?) -> Void
     ) {
         guard !isStoreCorrupt() else { return }
@@ -208,7 +208,7 @@ public final class DaemonEnvironment: Environment {
         }
     }
 
-    public func compact(prefixes: [String]?, completion: @escaping (StoreError?) -> Void) {
+    package func compact(prefixes: [String]?, completion: @escaping (StoreError?) -> Void) {
         nextWrite += 1
         let id = nextWrite
         pendingWrites[id] = completion
@@ -221,59 +221,59 @@ public final class DaemonEnvironment: Environment {
         }
     }
 
-    public var lacksSpaceToCompact: Bool { database.counters.compactionSpace.isShort }
+    package var lacksSpaceToCompact: Bool { database.counters.compactionSpace.isShort }
 
-    public func dataStatistics() -> DataStats { DataStats(dataDirectory: dataDirectory, at: now) }
+    package func dataStatistics() -> DataStats { DataStats(dataDirectory: dataDirectory, at: now) }
 
     var writeClock: WriteClock? { writer?.clock }
 
-    public var diskActivity: DiskActivity { writeClock?.activity ?? DiskActivity() }
+    package var diskActivity: DiskActivity { writeClock?.activity ?? DiskActivity() }
 
-    public func corruptStores() -> [String] { RepairFiles(directory: dataDirectory).keptStores }
+    package func corruptStores() -> [String] { RepairFiles(directory: dataDirectory).keptStores }
 
     // MARK: Messages
 
-    public func send(_ message: MessageEnvelope, toMonitor addresses: EntityAddressVector) {
+    package func send(_ message: MessageEnvelope, toMonitor addresses: EntityAddressVector) {
         log(20, .mon, "==> \(addresses) \(message.logged)")
         if !isStoreCorrupt() { transport?.send(message, toMonitor: addresses) }
     }
 
-    public func send(_ message: MessageEnvelope, on connection: ConnectionID) {
+    package func send(_ message: MessageEnvelope, on connection: ConnectionID) {
         log(20, .mon, "==> connection \(connection.rawValue) \(message.logged)")
         if !isStoreCorrupt() { transport?.send(message, on: connection) }
     }
 
-    public func close(_ connection: ConnectionID) { transport?.close(connection) }
+    package func close(_ connection: ConnectionID) { transport?.close(connection) }
 
-    public func didAuthenticate(_ connection: ConnectionID) { transport?.didAuthenticate(connection) }
+    package func didAuthenticate(_ connection: ConnectionID) { transport?.didAuthenticate(connection) }
 
-    public func silence(of connection: ConnectionID) -> Duration? { transport?.silence(of: connection) }
+    package func silence(of connection: ConnectionID) -> Duration? { transport?.silence(of: connection) }
 
-    public var unsentBytes: Int { transport?.unsentBytes ?? 0 }
+    package var unsentBytes: Int { transport?.unsentBytes ?? 0 }
 
-    public func rankChanged(to rank: Int) {
+    package func rankChanged(to rank: Int) {
         transport?.rename(to: rank)
         managerLink?.rename(to: rank)
     }
 
-    public func move(to addresses: EntityAddressVector) { onMove?(addresses) }
+    package func move(to addresses: EntityAddressVector) { onMove?(addresses) }
 
-    public func leaveFormerAddresses() { onLeave?() }
+    package func leaveFormerAddresses() { onLeave?() }
 
-    public func giveUpMonitors(except known: Set<EntityAddressVector>) {
+    package func giveUpMonitors(except known: Set<EntityAddressVector>) {
         transport?.giveUpMonitors(except: known)
     }
 
-    public func connectToManager(_ addresses: EntityAddressVector) { managerLink?.connect(to: addresses) }
+    package func connectToManager(_ addresses: EntityAddressVector) { managerLink?.connect(to: addresses) }
 
-    public func sendToManager(_ message: MessageEnvelope) {
+    package func sendToManager(_ message: MessageEnvelope) {
         log(20, .mon, "==> mgr \(message.logged)")
         managerLink?.send(message)
     }
 
-    public func disconnectFromManager() { managerLink?.disconnect() }
+    package func disconnectFromManager() { managerLink?.disconnect() }
 
-    public func probe(
+    package func probe(
         _ addresses: EntityAddressVector, completion: @escaping (PeerReachability) -> Void
     ) {
         guard let transport else {
@@ -286,7 +286,7 @@ public final class DaemonEnvironment: Environment {
 
     // MARK: Log
 
-    public func log(_ level: Int, _ subsystem: LogSubsystem, _ line: @autoclosure () -> String) {
+    package func log(_ level: Int, _ subsystem: LogSubsystem, _ line: @autoclosure () -> String) {
         guard sink.isWanted(level, subsystem) else { return }
         let text = (logPrefix?(subsystem) ?? "") + line()
         guard subsystem == .auth else { return sink.write(level, subsystem, text, at: now) }
@@ -294,7 +294,7 @@ public final class DaemonEnvironment: Environment {
         for line in authLines.admit(text, at: .now()) { sink.write(level, subsystem, line, at: now) }
     }
 
-    public func writeFile(_ name: String, _ text: String) {
+    package func writeFile(_ name: String, _ text: String) {
         fileWriter.async { [sink, dataDirectory] in
             do {
                 try MonitorDataDirectory.write(text, to: "\(dataDirectory)/\(name)")
@@ -304,26 +304,26 @@ public final class DaemonEnvironment: Environment {
         }
     }
 
-    public func writeClusterLog(_ entries: [LogEntry]) { sink.writeCluster(entries) }
+    package func writeClusterLog(_ entries: [LogEntry]) { sink.writeCluster(entries) }
 
-    public func writeOwnLogEntry(_ entry: LogEntry) { sink.writeOwn(entry) }
+    package func writeOwnLogEntry(_ entry: LogEntry) { sink.writeOwn(entry) }
 
     /// The host's metadata, read once because it does not change while the process runs.
     private lazy var hostMetadata = HostMetadata.collect(dataDirectory: dataDirectory)
 
-    public func metadata() -> DaemonMetadata { hostMetadata }
+    package func metadata() -> DaemonMetadata { hostMetadata }
 
-    public func shutDownAsRemoved(_ reason: String) {
+    package func shutDownAsRemoved(_ reason: String) {
         onShutdown?(nil)
         onShutdown = nil
     }
 
-    public func restart(for change: StoreChange) {
+    package func restart(for change: StoreChange) {
         guard let onRestart else { return shutDown("the store has \(change), and cannot be replaced here") }
         onRestart(change)
     }
 
-    public func shutDown(_ reason: String) {
+    package func shutDown(_ reason: String) {
         onShutdown?(reason)
         onShutdown = nil
     }

@@ -13,7 +13,7 @@ import SystemSupport
 import WebPort
 
 /// A running monitor with its store, its loop, its network, and its admin and metrics sockets.
-public final class MonitorDaemon: @unchecked Sendable {
+package final class MonitorDaemon: @unchecked Sendable {
     // Unchecked: the monitor's objects are used only on `loop`, and the rest does not change after `start`.
     let configuration: DaemonConfiguration
     private let group: MultiThreadedEventLoopGroup

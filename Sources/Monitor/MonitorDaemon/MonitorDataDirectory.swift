@@ -7,11 +7,11 @@ import NIOCore
 import SystemSupport
 
 /// Creates a monitor's data directory, as `ceph-mon --mkfs` does.
-public enum MonitorDataDirectory {
+package enum MonitorDataDirectory {
     /// Creates `store.db`, `kv_backend` and `keyring` in a directory that is absent or empty.
     /// - Parameter engine: the engine of the new store.
     /// - Throws: ``StoreError`` if there is a store already.
-    public static func mkfs(
+    package static func mkfs(
         _ mkfs: MonitorMkfs, in directory: String, engine: StoreEngine = .leveldb
     ) throws {
         let database = "\(directory)/store.db"

@@ -5,11 +5,11 @@ import MonitorStore
 import NIOCore
 
 /// A quorum of one monitor in this process, without a network, on a new store or an existing one.
-public final class StandaloneMonitor: @unchecked Sendable {
+package final class StandaloneMonitor: @unchecked Sendable {
     // Unchecked: `monitor` and `environment` are only touched on `loop`.
-    public let loop: any EventLoop
-    public let monitor: Monitor
-    public let environment: DaemonEnvironment
+    package let loop: any EventLoop
+    package let monitor: Monitor
+    package let environment: DaemonEnvironment
 
     private init(loop: any EventLoop, monitor: Monitor, environment: DaemonEnvironment) {
         self.loop = loop
@@ -21,7 +21,7 @@ public final class StandaloneMonitor: @unchecked Sendable {
     /// - Parameters:
     ///   - engine: the engine of the new store.
     ///   - synced: false disables syncs, to measure their cost.
-    public static func create(
+    package static func create(
         in directory: String, on loop: any EventLoop, engine: StoreEngine = .leveldb, synced: Bool = true,
         log: any DaemonLog = QuietLog()
     ) throws -> StandaloneMonitor {
@@ -32,7 +32,7 @@ public final class StandaloneMonitor: @unchecked Sendable {
     }
 
     /// Starts the monitor of an existing store.
-    public static func open(
+    package static func open(
         _ directory: String, on loop: any EventLoop, synced: Bool = true, log: any DaemonLog = QuietLog(),
         options: MonitorOptions = MonitorOptions()
     ) throws -> StandaloneMonitor {
@@ -51,7 +51,7 @@ public final class StandaloneMonitor: @unchecked Sendable {
     }
 
     /// Stops the monitor after its submitted changes are written.
-    public func stop() throws {
+    package func stop() throws {
         try loop.submit { [self] in
             monitor.shutDown()
             environment.close()

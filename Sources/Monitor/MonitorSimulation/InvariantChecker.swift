@@ -5,7 +5,7 @@ import MonitorStore
 import NIOCore
 
 /// The properties that must hold in every run.
-public enum Invariant: String, Sendable {
+package enum Invariant: String, Sendable {
     case oneValue = "one value per version"
     case nothingLost = "committed values are never lost"
     case leadersStore = "the leader's store alone has every acknowledged commit"
@@ -31,12 +31,12 @@ public enum Invariant: String, Sendable {
 }
 
 /// An invariant violation found in a run.
-public struct Violation: Error, Sendable, CustomStringConvertible {
-    public var invariant: Invariant
-    public var text: String
+package struct Violation: Error, Sendable, CustomStringConvertible {
+    package var invariant: Invariant
+    package var text: String
     /// The time of the violation in virtual seconds.
-    public var time: Double
-    public var description: String { "\(invariant.rawValue): \(text) (at \(time) s)" }
+    package var time: Double
+    package var description: String { "\(invariant.rawValue): \(text) (at \(time) s)" }
 }
 
 /// The invariant checker. It observes every write, message, state and reply, and compares them with the

@@ -1,14 +1,14 @@
 /// A scenario as text. Each block has commands, a line `----`, and their expected output. See
 /// `docs/testing.md`.
-public struct ScenarioScript {
+package struct ScenarioScript {
     /// One block of commands with its output. Lines that begin with `#` are comments.
-    public struct Block: Equatable {
-        public var commands: [String]
-        public var expected: [String]
+    package struct Block: Equatable {
+        package var commands: [String]
+        package var expected: [String]
     }
-    public var blocks: [Block]
+    package var blocks: [Block]
 
-    public init(_ text: String) {
+    package init(_ text: String) {
         blocks = []
         var block = Block(commands: [], expected: [])
         var isOutput = false
@@ -29,13 +29,13 @@ public struct ScenarioScript {
     }
 
     /// Runs the script, and returns the actual output of each block.
-    public func run() throws -> [[String]] {
+    package func run() throws -> [[String]] {
         let runner = ScenarioRunner()
         return try blocks.map { block in try block.commands.flatMap { try runner.run($0) } }
     }
 
     /// Returns the script's text with `outputs` as the expected output.
-    public func text(with outputs: [[String]]) -> String {
+    package func text(with outputs: [[String]]) -> String {
         zip(blocks, outputs).map { block, output in
             (block.commands + ["----"] + output).joined(separator: "\n") + "\n"
         }.joined(separator: "\n")
@@ -43,6 +43,6 @@ public struct ScenarioScript {
 }
 
 /// An error in a line of a script.
-public struct ScenarioError: Error, CustomStringConvertible {
-    public let description: String
+package struct ScenarioError: Error, CustomStringConvertible {
+    package let description: String
 }

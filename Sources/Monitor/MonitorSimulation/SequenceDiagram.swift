@@ -5,7 +5,7 @@ import CephMessages
 /// Renders a trace as text, or as a diagram with a lane for each monitor and an arrow for each message.
 extension Simulation {
     /// Returns the trace within a range of virtual seconds, one line per event.
-    public func traceLines(in range: ClosedRange<Double>) -> [String] {
+    package func traceLines(in range: ClosedRange<Double>) -> [String] {
         events(in: range).compactMap { $0.text(names) }
     }
 
@@ -14,10 +14,10 @@ extension Simulation {
     }
 
     /// Returns the diagram as a standalone SVG image.
-    public func sequenceDiagram(in range: ClosedRange<Double>) -> String { diagram(in: range).svg }
+    package func sequenceDiagram(in range: ClosedRange<Double>) -> String { diagram(in: range).svg }
 
     /// Returns an HTML page with the diagram, which can be searched and filtered by time.
-    public func tracePage(in range: ClosedRange<Double>, title: String) -> String {
+    package func tracePage(in range: ClosedRange<Double>, title: String) -> String {
         diagram(in: range).page(title: title)
     }
 

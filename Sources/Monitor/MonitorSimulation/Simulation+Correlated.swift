@@ -103,7 +103,7 @@ extension SimulationPlan {
 
     /// A run with one to three lasting faults that do not depend on the cluster's state, so that two runs with different
     /// options can be compared. Half of the clusters of five monitors are stretch clusters.
-    public init(correlatedSeed seed: UInt64, monitors: Int, clients: Int = 3) {
+    package init(correlatedSeed seed: UInt64, monitors: Int, clients: Int = 3) {
         self.init(seed: seed, monitors: monitors, seconds: Int(Self.settlingTime) + 35, clients: clients)
         var random = SeededRandom(seed: seed &* 4999 &+ 3)
         (comparesAvailability, isStretched) = (true, monitors == 5 && Bool.random(using: &random))

@@ -1,7 +1,7 @@
 import Monitor
 
 /// The ways in which a monitor can fail.
-public enum MonitorLoss: String, CaseIterable, Sendable {
+package enum MonitorLoss: String, CaseIterable, Sendable {
     /// The process dies, and its connections are reset.
     case death
     /// All of the monitor's packets are dropped.
@@ -13,7 +13,7 @@ public enum MonitorLoss: String, CaseIterable, Sendable {
 extension Simulation {
     /// Fails the leader of a working cluster, or a peon, and returns the virtual seconds until commits
     /// resume.
-    public static func failover(
+    package static func failover(
         seed: UInt64, monitors: Int, by loss: MonitorLoss, ofPeon: Bool = false,
         showing show: ((String) -> Void)? = nil
     ) throws -> Double {

@@ -9,11 +9,11 @@ import SeededRandom
 /// Losing and restoring the sites of a stretch cluster.
 extension Simulation {
     /// The durations of the write outages and the recoveries in ``loseSites(rounds:)``.
-    public struct SiteTimes: Sendable {
-        public var withoutWrites: [Double] = []
-        public var untilHealthy: [Double] = []
+    package struct SiteTimes: Sendable {
+        package var withoutWrites: [Double] = []
+        package var untilHealthy: [Double] = []
 
-        public init() {}
+        package init() {}
     }
 
     /// Enables stretch mode over two sites, as an operator would.
@@ -98,7 +98,7 @@ extension Simulation {
     }
 
     /// Fails one random site per round, and checks that writes continue and the cluster recovers by itself.
-    public func loseSites(rounds: Int) throws -> SiteTimes {
+    package func loseSites(rounds: Int) throws -> SiteTimes {
         var times = SiteTimes()
         // Real connections retransmit lost packets. Random message loss would end a quorum every minute here.
         network.loss = 0

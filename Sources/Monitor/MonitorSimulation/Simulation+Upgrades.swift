@@ -21,7 +21,7 @@ extension Simulation {
     }
 
     /// The release that the cluster needs of its monitors.
-    public var level: CephRelease {
+    package var level: CephRelease {
         hosts.compactMap { $0.process?.monitor.release }.max() ?? checker.level
     }
 

@@ -3,7 +3,7 @@ import Monitor
 extension Simulation {
     /// Runs clients that send requests to all monitors back to back, so that the leader commits continuously.
     /// - Returns: the longest wait of any request, in virtual seconds.
-    public static func longestWait(seed: UInt64, monitors: Int, clients: Int) throws -> Double {
+    package static func longestWait(seed: UInt64, monitors: Int, clients: Int) throws -> Double {
         var plan = SimulationPlan(seed: seed, monitors: monitors, seconds: 60, clients: clients)
         plan.thinkTime = 0
         let simulation = try Simulation(plan)

@@ -8,18 +8,18 @@ import NIOCore
 import SeededRandom
 
 /// The error for a plan with injected bugs in a build that does not contain them.
-public struct FaultInjectionUnavailable: Error, CustomStringConvertible {
-    public init() {}
+package struct FaultInjectionUnavailable: Error, CustomStringConvertible {
+    package init() {}
 
-    public var description: String {
+    package var description: String {
         "cannot inject bugs: this build does not contain them; use a debug build, or build with "
             + "`SWIFT_CEPH_MON_FAULTS=1 swift build -c release --product monsim`"
     }
 }
 
 /// A cluster of monitors in virtual time, with clients, injected faults and an invariant checker.
-public final class Simulation {
-    public let plan: SimulationPlan
+package final class Simulation {
+    package let plan: SimulationPlan
     var seed: UInt64 { plan.seed }
     private var time = VirtualTime()
     var random: SeededRandom
@@ -35,9 +35,9 @@ public final class Simulation {
     private var lastStates: [MonitorState?] = []
 
     /// Whether events are recorded in `trace`.
-    public var isTracing = false
-    public var logLevel = 1
-    public private(set) var trace: [TraceEvent] = []
+    package var isTracing = false
+    package var logLevel = 1
+    package private(set) var trace: [TraceEvent] = []
 
     /// Returns true for messages that are to be dropped. Used by scripts.
     var messageFilter: ((any CephMessage, Int, Int) -> Bool)?
@@ -53,7 +53,7 @@ public final class Simulation {
     /// The OSDs and the manager of a stretch cluster.
     var sites: SimulatedSites?
 
-    public init(_ plan: SimulationPlan) throws {
+    package init(_ plan: SimulationPlan) throws {
         guard plan.faults.isEmpty || InjectedFault.isCompiledIn else { throw FaultInjectionUnavailable() }
         self.plan = plan
         random = SeededRandom(seed: plan.seed)
@@ -97,19 +97,19 @@ public final class Simulation {
 
     var now: Int64 { time.now }
     /// Virtual seconds since the run began.
-    public var seconds: Double { Double(now) / 1e9 }
-    public var traceHash: UInt64 { hash.value }
-    public var violation: Violation? { checker.violation }
-    public var writes: Int { checker.writesDone }
-    public var reads: Int { checker.readsDone }
-    public var messages: Int { network.delivered }
-    public var names: [String] { hosts.map(\.name) }
+    package var seconds: Double { Double(now) / 1e9 }
+    package var traceHash: UInt64 { hash.value }
+    package var violation: Violation? { checker.violation }
+    package var writes: Int { checker.writesDone }
+    package var reads: Int { checker.readsDone }
+    package var messages: Int { network.delivered }
+    package var names: [String] { hosts.map(\.name) }
 
     func schedule(at time: Int64, _ action: @escaping () -> Void) { self.time.schedule(at: time, action) }
 
     /// Advances virtual time. Returns false if an invariant was violated.
     @discardableResult
-    public func run(seconds: Double, until isDone: () -> Bool = { false }) -> Bool {
+    package func run(seconds: Double, until isDone: () -> Bool = { false }) -> Bool {
         let end = now + Int64(seconds * 1e9)
         while checker.violation == nil, !isDone(), let action = time.next(until: end) {
             action()
@@ -119,7 +119,7 @@ public final class Simulation {
     }
 
     /// Runs the whole plan: the faults, then a quiet period, then the final checks.
-    public func runPlan() -> Violation? {
+    package func runPlan() -> Violation? {
         let elections = runFaults()
         if plan.comparesAvailability, violation == nil { compareAvailability(lateElections: elections) }
         return violation ?? finishAndCheck()

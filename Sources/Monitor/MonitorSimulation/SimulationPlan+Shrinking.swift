@@ -3,7 +3,7 @@ extension SimulationPlan {
     /// violates none.
     ///
     /// Removes halves of the faults, then quarters, and so on, as long as the remaining plan still fails.
-    public func shrunk() throws -> SimulationPlan? {
+    package func shrunk() throws -> SimulationPlan? {
         guard try violatesInvariant() else { return nil }
         var best = self
         for (keyPath, value) in [(\SimulationPlan.loss, 0), (\.duplication, 0), (\.reordering, 0)] {

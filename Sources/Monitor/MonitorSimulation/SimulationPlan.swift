@@ -4,8 +4,8 @@ import MonitorServices
 import SeededRandom
 
 /// A fault to inject in a run, with its time.
-public struct PlannedFault: Sendable, CustomStringConvertible {
-    public enum Kind: String, CaseIterable, Sendable {
+package struct PlannedFault: Sendable, CustomStringConvertible {
+    package enum Kind: String, CaseIterable, Sendable {
         case crash
         case crashAtWrite = "crash-at-write"
         case partition
@@ -58,61 +58,61 @@ public struct PlannedFault: Sendable, CustomStringConvertible {
         case rejectInbound = "reject-inbound"
     }
 
-    public var kind: Kind
+    package var kind: Kind
     /// Nanoseconds since the run began.
-    public var time: Int64
+    package var time: Int64
     /// The duration of the fault in nanoseconds.
-    public var span: Int64
+    package var span: Int64
     /// The index of the affected host.
-    public var host: Int
+    package var host: Int
     /// A second host, or a bit set of hosts, depending on the kind.
-    public var other: Int
+    package var other: Int
     /// A random parameter whose meaning depends on the kind.
-    public var amount: Int64
+    package var amount: Int64
 
-    public var description: String {
+    package var description: String {
         let (at, long) = (Double(time) / 1e9, Double(span) / 1e9)
         return "\(kind.rawValue) at \(at) s for \(long) s host \(host) other \(other) amount \(amount)"
     }
 }
 
 /// Everything that a run depends on: the same plan gives the same run.
-public struct SimulationPlan {
-    public var seed: UInt64
-    public var monitors: Int
+package struct SimulationPlan {
+    package var seed: UInt64
+    package var monitors: Int
     /// The nanoseconds during which faults are injected. Afterwards all faults end and the final state is
     /// checked.
-    public var span: Int64
-    public var clients: Int
+    package var span: Int64
+    package var clients: Int
     /// A client's longest pause between requests, in nanoseconds.
-    public var thinkTime: Int64 = 400_000_000
+    package var thinkTime: Int64 = 400_000_000
     /// The settings of all monitors. Copies of a plan share this object.
-    public internal(set) var tunables = MonitorTunables()
-    public var events: [PlannedFault] = []
+    package internal(set) var tunables = MonitorTunables()
+    package var events: [PlannedFault] = []
     /// The rates of message loss, duplication and reordering, in parts per million.
-    public var loss = 0
-    public var duplication = 0
-    public var reordering = 0
-    public var slowestMessage: Int64 = 1_000_000
+    package var loss = 0
+    package var duplication = 0
+    package var reordering = 0
+    package var slowestMessage: Int64 = 1_000_000
     /// The bugs that are injected into every monitor.
-    public var faults: Set<InjectedFault> = []
+    package var faults: Set<InjectedFault> = []
     /// Whether new monitors know only the others' addresses, and not their names.
-    public var knowsAddressesOnly = false
+    package var knowsAddressesOnly = false
     /// Whether the cluster is created with the `connectivity` election strategy.
-    public var electsByConnectivity = false
+    package var electsByConnectivity = false
     /// Whether a monitor's own invariant checks fail the run. Otherwise an injected bug is allowed to take
     /// effect.
-    public var enforcesMonitorInvariants = true
+    package var enforcesMonitorInvariants = true
 
     /// Whether all monitors present themselves as ceph-mon, and so use Ceph's leases.
-    public var usesLeases = false
+    package var usesLeases = false
     /// Whether the five monitors are made a stretch cluster before the faults begin.
-    public internal(set) var isStretched = false
+    package internal(set) var isStretched = false
     /// Whether the run must serve wherever a run without failover and self-repair does.
-    public internal(set) var comparesAvailability = false
+    package internal(set) var comparesAvailability = false
 
     /// A run without faults.
-    public init(seed: UInt64, monitors: Int = 3, seconds: Int = 120, clients: Int = 3) {
+    package init(seed: UInt64, monitors: Int = 3, seconds: Int = 120, clients: Int = 3) {
         self.seed = seed
         self.monitors = monitors
         self.clients = clients
@@ -120,7 +120,7 @@ public struct SimulationPlan {
     }
 
     /// A run with faults of the given kinds, generated from the seed.
-    public init(
+    package init(
         seed: UInt64, monitors: Int, seconds: Int, clients: Int = 3, kinds: Set<PlannedFault.Kind>
     ) {
         self.init(seed: seed, monitors: monitors, seconds: seconds, clients: clients)

@@ -2,8 +2,8 @@ import CephMessages
 import Monitor
 
 /// An event in the human-readable trace of a run.
-public struct TraceEvent: Sendable {
-    public enum What: Sendable {
+package struct TraceEvent: Sendable {
+    package enum What: Sendable {
         case sent(Int, Int, any CephMessage)
         case arrived(Int, Int, any CephMessage)
         case lost(Int, Int, any CephMessage)
@@ -20,8 +20,8 @@ public struct TraceEvent: Sendable {
         case verdict(String)
     }
     /// Nanoseconds since the run began.
-    public var time: Int64
-    public var what: What
+    package var time: Int64
+    package var what: What
 }
 
 extension TraceEvent {
@@ -50,7 +50,7 @@ extension TraceEvent {
 }
 
 /// A monitor's state as the trace shows it.
-public struct MonitorState: Hashable, Sendable, CustomStringConvertible {
+package struct MonitorState: Hashable, Sendable, CustomStringConvertible {
     let state: String
     /// The monitor's view of its quorum; nil outside a quorum.
     let membership: Membership?
@@ -71,7 +71,7 @@ public struct MonitorState: Hashable, Sendable, CustomStringConvertible {
                 paxos: monitor.paxos.state.rawValue, version: monitor.paxos.lastCommitted) : nil
     }
 
-    public var description: String {
+    package var description: String {
         guard let membership else { return state }
         return "\(state) epoch \(membership.epoch) quorum \(membership.quorum.joined(separator: ","))"
             + " paxos \(membership.paxos) v\(membership.version)"

@@ -7,8 +7,8 @@ import SystemSupport
 /// LevelDB's own compaction moves everything down level by level on one thread, and so reads, compresses and
 /// writes much of the data several times. A rewrite needs free space for the live data; in
 /// return, the old files stay untouched until the new ones are durable.
-public enum DatabaseRewrite {
-    public enum Outcome: Sendable {
+package enum DatabaseRewrite {
+    package enum Outcome: Sendable {
         case done
         /// Another writer holds the store's lock.
         case locked
@@ -25,7 +25,7 @@ public enum DatabaseRewrite {
     ///   - compresses: whether to compress blocks with Snappy.
     /// - Throws: `DatabaseReaderError` if the store is corrupt, ``LevelDBWriterError`` if a system call
     ///   fails.
-    public static func run(path: String, blockSize: Int, compresses: Bool) throws -> Outcome {
+    package static func run(path: String, blockSize: Int, compresses: Bool) throws -> Outcome {
         try run(
             DurableDirectory(path: path), blockSize: blockSize, compresses: compresses, sparing: spaceToSpare)
     }
@@ -114,7 +114,7 @@ public enum DatabaseRewrite {
 
     /// Removes unreferenced files from a closed database. LevelDB does the same when it opens a database, but
     /// cannot open one on a full disk.
-    public static func tidy(path: String) throws {
+    package static func tidy(path: String) throws {
         guard let lock = try DatabaseLock.take(path) else { return }
         defer { extendLifetime(lock) }
         let directory = DurableDirectory(path: path)

@@ -2,19 +2,19 @@ import CephCommon
 import MonitorStore
 
 /// The findings of a check, and how much of the store it covered.
-public struct CheckReport: Sendable {
+package struct CheckReport: Sendable {
     /// The findings, with errors first.
-    public let findings: [Finding]
+    package let findings: [Finding]
     /// The number of findings that exceeded the limit and were dropped.
-    public let dropped: Int
-    public let keys: UInt64
+    package let dropped: Int
+    package let keys: UInt64
     /// The number of values whose type is known.
-    public let values: UInt64
+    package let values: UInt64
     /// The number of services with keys in the store.
-    public let services: Int
+    package let services: Int
 
     /// Creates the report for a database that cannot be opened.
-    public init(unreadable error: StoreError) {
+    package init(unreadable error: StoreError) {
         let sentence = "\(error.description); \(StoreChecker.unreadable)"
         findings = [Finding(.error, "database", sentence, fix: .salvage)]
         (dropped, keys, values, services) = (0, 0, 0, 0)
@@ -26,7 +26,7 @@ public struct CheckReport: Sendable {
     }
 
     /// This report without findings about per-monitor keys, which backups do not contain.
-    public var ofBackup: CheckReport {
+    package var ofBackup: CheckReport {
         CheckReport(
             findings: findings.filter { finding in
                 !["monitor/", "monitor_store/"].contains { finding.location.hasPrefix($0) }
@@ -34,22 +34,22 @@ public struct CheckReport: Sendable {
     }
 
     /// Whether database files are corrupt, so that only their intact parts can be read.
-    public var needsSalvage: Bool { findings.contains { $0.fix == .salvage } }
+    package var needsSalvage: Bool { findings.contains { $0.fix == .salvage } }
 
     /// Whether a monitor can start on the store, as far as the check tested that.
-    public var isStartable: Bool {
+    package var isStartable: Bool {
         !findings.contains { ["start", "database", "monitor/magic"].contains($0.location) }
     }
 
-    public func count(_ severity: Finding.Severity) -> Int {
+    package func count(_ severity: Finding.Severity) -> Int {
         findings.count { $0.severity == severity }
     }
 
     /// Whether the report has no errors and no warnings.
-    public var isClean: Bool { count(.error) == 0 && count(.warning) == 0 && dropped == 0 }
+    package var isClean: Bool { count(.error) == 0 && count(.warning) == 0 && dropped == 0 }
 
     /// The overall result, such as `clean` or `2 errors, 1 warning`.
-    public var verdict: String {
+    package var verdict: String {
         if isClean { return "clean" }
         let parts = [(count(.error), "error"), (count(.warning), "warning"), (dropped, "more finding")]
         return parts.filter { $0.0 > 0 }.map { "\($0.0) \($0.1)\($0.0 == 1 ? "" : "s")" }
@@ -57,10 +57,10 @@ public struct CheckReport: Sendable {
     }
 
     /// The coverage of the check, such as `checked 1200 keys, 1100 values of 10 services`.
-    public var extent: String { "checked \(keys) keys, \(values) values of \(services) services" }
+    package var extent: String { "checked \(keys) keys, \(values) values of \(services) services" }
 
     /// - Parameter path: the store's path as the user gave it, for the suggested commands.
-    public func dump(
+    package func dump(
         path: String, isBackup: Bool = false, seconds: Double, to formatter: inout CephFormatter
     ) {
         formatter.array("findings") { list in

@@ -8,14 +8,14 @@ import NIOCore
 /// which the monitors commit at startup.
 ///
 /// Ceph's tool stores the rewritten incrementals under epoch 0. This type stores each under its own epoch.
-public struct CrushRewrite {
-    public struct Failure: Error, CustomStringConvertible {
-        public let description: String
+package struct CrushRewrite {
+    package struct Failure: Error, CustomStringConvertible {
+        package let description: String
     }
 
     /// The last epoch with a good map.
-    public let goodEpoch: UInt64
-    public let lastEpoch: UInt64
+    package let goodEpoch: UInt64
+    package let lastEpoch: UInt64
     private let crush: CrushMap
     private let store: any KeyValueReader
 
@@ -23,7 +23,7 @@ public struct CrushRewrite {
     ///   - store: the store to read. It is not modified.
     ///   - goodEpoch: a negative number counts back from the last committed epoch.
     ///   - crush: the new map; nil takes that of the good epoch.
-    public init(_ store: any KeyValueReader, goodEpoch: Int64, crush: CrushMap?) throws {
+    package init(_ store: any KeyValueReader, goodEpoch: Int64, crush: CrushMap?) throws {
         guard let last = try store.version("osdmap", "last_committed"), last > 0 else {
             throw Failure(description: "the store has no OSD maps")
         }
@@ -38,11 +38,11 @@ public struct CrushRewrite {
     }
 
     /// Whether there are any epochs after the good one.
-    public var isNeeded: Bool { goodEpoch < lastEpoch }
+    package var isNeeded: Bool { goodEpoch < lastEpoch }
 
     /// Rewrites every map after the good epoch, and adds one more epoch, so that monitors and clients notice.
     /// - Parameter report: gets a line for each epoch.
-    public func content(report: (String) -> Void) throws -> StoreTransaction {
+    package func content(report: (String) -> Void) throws -> StoreTransaction {
         var content = StoreTransaction()
         var epoch = goodEpoch
         while epoch < lastEpoch {
@@ -58,7 +58,7 @@ public struct CrushRewrite {
     }
 
     /// Wraps the content as an uncommitted Paxos proposal.
-    public func proposal(_ content: StoreTransaction, report: (String) -> Void) throws -> StoreTransaction {
+    package func proposal(_ content: StoreTransaction, report: (String) -> Void) throws -> StoreTransaction {
         let version = try nextPaxosVersion
         let bytes = content.encoded()
         report("adding pending commit \(version) \(bytes.readableBytes) bytes")
@@ -73,7 +73,7 @@ public struct CrushRewrite {
 
     /// Wraps the content as a committed Paxos version, because a single monitor ignores uncommitted
     /// proposals.
-    public func commit(_ content: StoreTransaction) throws -> StoreTransaction {
+    package func commit(_ content: StoreTransaction) throws -> StoreTransaction {
         let version = try nextPaxosVersion
         var transaction = StoreTransaction()
         transaction.put("paxos", version, content.encoded())

@@ -5,34 +5,34 @@ import MonitorStore
 import NIOCore
 
 /// A change to one of the metadata files in a data directory.
-public struct FileRepair: Hashable, Sendable, CustomStringConvertible {
+package struct FileRepair: Hashable, Sendable, CustomStringConvertible {
     /// The name of the file in the data directory.
-    public let name: String
+    package let name: String
     /// The new contents of the file, a single line; nil removes the file.
-    public let line: String?
+    package let line: String?
 
-    public var description: String { line.map { "set \(name) to \($0)" } ?? "remove \(name)" }
+    package var description: String { line.map { "set \(name) to \($0)" } ?? "remove \(name)" }
 }
 
 extension StoreChecker {
     /// The metadata files that ceph-mon reads from its data directory at startup.
-    public struct SmallFiles: Sendable {
+    package struct SmallFiles: Sendable {
         /// The first line of `kv_backend`.
-        public var backend: String?
+        package var backend: String?
         /// The first line of `min_mon_release`.
-        public var minMonRelease: String?
+        package var minMonRelease: String?
         /// The engine that wrote the database, if its files show that.
-        public private(set) var detectedEngine: StoreEngine?
+        package private(set) var detectedEngine: StoreEngine?
         private var directory: MonitorDirectory?
         private var externalLogTo: [UInt8]?
         private var keyring: [UInt8]?
 
-        public init(backend: String?, minMonRelease: String?) {
+        package init(backend: String?, minMonRelease: String?) {
             self.backend = backend
             self.minMonRelease = minMonRelease
         }
 
-        public init(_ directory: MonitorDirectory) {
+        package init(_ directory: MonitorDirectory) {
             self.init(backend: directory.backend, minMonRelease: directory.minMonRelease)
             guard let path = directory.path else { return }
             self.directory = directory
@@ -42,7 +42,7 @@ extension StoreChecker {
         }
 
         /// Returns the changes to these files that ceph-mon needs in order to start on `store`.
-        public func repairs(for store: any KeyValueReader) throws -> [FileRepair] {
+        package func repairs(for store: any KeyValueReader) throws -> [FileRepair] {
             guard try NewerRelease.finding(in: store, files: self) == nil else { return [] }
             return fileFindings(release: try store.minMonRelease()).compactMap(\.fileRepair)
         }

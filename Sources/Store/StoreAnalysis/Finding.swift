@@ -3,8 +3,8 @@ import CephEncoding
 import MonitorStore
 
 /// A problem or observation that a check reports.
-public struct Finding: Hashable, Sendable {
-    public enum Severity: String, CaseIterable, Sendable {
+package struct Finding: Hashable, Sendable {
+    package enum Severity: String, CaseIterable, Sendable {
         /// A monitor fails, or serves data that was never committed.
         case error
         /// A monitor still works, but the store wastes space or needs attention.
@@ -14,7 +14,7 @@ public struct Finding: Hashable, Sendable {
     }
 
     /// How a finding can be fixed.
-    public enum Fix: Hashable, Sendable {
+    package enum Fix: Hashable, Sendable {
         case nothing
         /// The `repair` command changes keys in the database.
         case repair(Remedy)
@@ -26,36 +26,36 @@ public struct Finding: Hashable, Sendable {
         case advice(String)
     }
 
-    public let severity: Severity
+    package let severity: Severity
     /// The affected key or file, such as `osdmap/full_57`.
-    public let location: String
-    public internal(set) var sentence: String
-    public internal(set) var fix: Fix
+    package let location: String
+    package internal(set) var sentence: String
+    package internal(set) var fix: Fix
     /// All remedies that checks suggested for this key, in case the first one fails.
-    public internal(set) var remedies: [Remedy] = []
+    package internal(set) var remedies: [Remedy] = []
 
-    public init(_ severity: Severity, _ location: String, _ sentence: String, fix: Fix = .nothing) {
+    package init(_ severity: Severity, _ location: String, _ sentence: String, fix: Fix = .nothing) {
         self.severity = severity
         self.location = location
         self.sentence = sentence
         self.fix = fix
     }
 
-    public var remedy: Remedy? {
+    package var remedy: Remedy? {
         if case .repair(let remedy) = fix { remedy } else { nil }
     }
 
     /// The change to a metadata file that corrects the finding, if there is one.
-    public var fileRepair: FileRepair? {
+    package var fileRepair: FileRepair? {
         if case .repairFile(let repair) = fix { repair } else { nil }
     }
 
     /// Whether the `repair` command acts on this finding.
-    public var isRepairable: Bool { remedy != nil || fileRepair != nil || fix == .salvage }
+    package var isRepairable: Bool { remedy != nil || fileRepair != nil || fix == .salvage }
 
     /// Returns the suggested fix for a store at `path`, or nil if no action is needed.
     /// - Parameter isBackup: whether the store is a backup in one file.
-    public func fixText(path: String, isBackup: Bool = false) -> String? {
+    package func fixText(path: String, isBackup: Bool = false) -> String? {
         switch fix {
         case .nothing: nil
         case .repair where isBackup, .salvage where isBackup:
@@ -68,7 +68,7 @@ public struct Finding: Hashable, Sendable {
 
 /// A change to the database that the store itself proves correct. Values are looked up when the remedy is
 /// applied, so that the report of a large store does not hold its maps in memory.
-public enum Remedy: Hashable, Sendable {
+package enum Remedy: Hashable, Sendable {
     case put(StoreKey, number: UInt64)
     /// Writes `monitor/magic`, which is the same in every store.
     case putMagic
@@ -101,7 +101,7 @@ public enum Remedy: Hashable, Sendable {
 }
 
 extension Remedy: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         switch self {
         case .put(let key, let number): return "set \(key) to \(number)"
         case .putMagic: return "write monitor/magic"

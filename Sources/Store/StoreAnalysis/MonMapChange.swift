@@ -5,25 +5,25 @@ import NIOCore
 
 /// An offline edit of the monmap, after a loss of quorum or a change of addresses. The result is
 /// deterministic, so monitors agree after the same edit is applied to each store.
-public struct MonMapChange: Sendable {
-    public struct Failure: Error, CustomStringConvertible {
-        public let description: String
+package struct MonMapChange: Sendable {
+    package struct Failure: Error, CustomStringConvertible {
+        package let description: String
     }
 
     /// The monitors to keep; nil keeps all.
-    public var only: [String]?
-    public var removed: [String] = []
+    package var only: [String]?
+    package var removed: [String] = []
     /// The monitors to move, with addresses in `mon_host` syntax. An address without ports keeps the old
     /// ports.
-    public var moved: [(name: String, address: String)] = []
-    public var added: [(name: String, address: String)] = []
+    package var moved: [(name: String, address: String)] = []
+    package var added: [(name: String, address: String)] = []
 
-    public init() {}
+    package init() {}
 
-    public var isEmpty: Bool { only == nil && removed.isEmpty && moved.isEmpty && added.isEmpty }
+    package var isEmpty: Bool { only == nil && removed.isEmpty && moved.isEmpty && added.isEmpty }
 
     /// Returns the edited map, with the next epoch.
-    public func apply(to map: MonMap) throws -> MonMap {
+    package func apply(to map: MonMap) throws -> MonMap {
         var new = map
         // The removed ranks describe only the most recent change.
         new.removedRanks = []
@@ -103,7 +103,7 @@ public struct MonMapChange: Sendable {
 
 extension MonMap {
     /// The monitor names in rank order, such as `a, b, c`.
-    public var nameList: String { ranks.joined(separator: ", ") }
+    package var nameList: String { ranks.joined(separator: ", ") }
 
     /// Turns off the settings with which the remaining monitors could not serve the cluster.
     fileprivate mutating func dropUnusableSettings(of old: MonMap) {
@@ -122,15 +122,15 @@ extension MonMap {
 }
 
 /// The monmap that a monitor loads from its store at startup (`obtain_monmap`, src/ceph_mon.cc).
-public struct StoredMonMap: Sendable {
-    public let map: MonMap
+package struct StoredMonMap: Sendable {
+    package let map: MonMap
     /// The committed version, or nil if the map comes from mkfs or from an unfinished sync.
-    public let version: UInt64?
+    package let version: UInt64?
     /// Whether a sync from another monitor did not finish. A monitor clears such a store at startup.
-    public let hasUnfinishedSync: Bool
+    package let hasUnfinishedSync: Bool
 
     /// - Throws: ``MonMapChange/Failure`` if the store has no monmap.
-    public init(in store: some KeyValueReader) throws {
+    package init(in store: some KeyValueReader) throws {
         hasUnfinishedSync = try store.value(of: StoreKey("mon_sync", "in_sync")) != nil
         if hasUnfinishedSync, let value = try store.value(of: StoreKey("mon_sync", "latest_monmap")) {
             (map, version) = (try MonMap.decode(from: value), nil)
@@ -154,7 +154,7 @@ public struct StoredMonMap: Sendable {
     }
 
     /// Returns a transaction that replaces this map, like `ceph-mon --inject-monmap`.
-    public func replacement(by new: MonMap) -> StoreTransaction {
+    package func replacement(by new: MonMap) -> StoreTransaction {
         var transaction = StoreTransaction()
         let level = max(new.minMonRelease, .pacific)
         guard let version else {

@@ -6,7 +6,7 @@ extension StoreRepairer {
     /// - Parameters:
     ///   - names: keys that were written in the corrupt parts of the files.
     ///   - report: the check of the repaired store. Its findings are not repeated.
-    public func lost(of names: [StoreKey], after report: CheckReport) throws -> [String] {
+    package func lost(of names: [StoreKey], after report: CheckReport) throws -> [String] {
         let replay = try PaxosReplay(of: store)
         let keys = try names.filter { try isLost($0, replay) }
             .map { key in

@@ -8,7 +8,7 @@ import NIOCore
 ///
 /// The first pass reads every key in database order and keeps only version numbers. The later checks look up
 /// one or two values at a time, which bounds memory use.
-public struct StoreChecker {
+package struct StoreChecker {
     let reader: any KeyValueReader
     let files: SmallFiles?
     /// Whether a newer value of a key may have been lost when the store was salvaged.
@@ -20,12 +20,12 @@ public struct StoreChecker {
     private(set) var level: CephRelease = .pacific
 
     /// Loads a store as a monitor does at startup, and throws if the monitor would fail.
-    public typealias Start = (any KeyValueReader) throws -> Void
+    package typealias Start = (any KeyValueReader) throws -> Void
 
     /// - Parameters:
     ///   - files: nil if only a database is checked.
     ///   - mayBeOld: whether a newer value of a key may have been lost when the store was salvaged.
-    public init(
+    package init(
         _ reader: any KeyValueReader, files: SmallFiles? = nil, start: Start? = nil,
         mayBeOld: @escaping (StoreKey) -> Bool = { _ in false }
     ) {
@@ -36,14 +36,14 @@ public struct StoreChecker {
     }
 
     /// Checks a store. Corruption is reported as findings; only system errors are thrown.
-    public static func check(
+    package static func check(
         _ reader: any KeyValueReader, files: SmallFiles? = nil, start: Start? = nil
     ) throws -> CheckReport {
         try StoreChecker(reader, files: files, start: start).report()
     }
 
     /// Checks the store.
-    public consuming func report() throws -> CheckReport {
+    package consuming func report() throws -> CheckReport {
         var checker = self
         try checker.run()
         return checker.findings
@@ -124,7 +124,7 @@ public struct StoreChecker {
 
 extension KeyValueReader {
     /// Returns `min_mon_release` of the newest monmap, or `unknown` if that map is unreadable.
-    public func minMonRelease() throws -> CephRelease {
+    package func minMonRelease() throws -> CephRelease {
         guard let counter = try value(of: StoreKey("monmap", "last_committed")),
             let last = try? StoredNumber.decode(from: counter).number,
             let map = try value(of: StoreKey("monmap", "\(last)"))

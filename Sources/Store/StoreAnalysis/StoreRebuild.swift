@@ -7,23 +7,23 @@ import NIOCore
 /// Rebuilds a monitor store from OSD maps that `ceph-objectstore-tool --op update-mon-db` has collected, like
 /// `ceph-monstore-tool rebuild`. This recovers a cluster that has lost all its monitors
 /// (doc/rados/troubleshooting/troubleshooting-mon.rst).
-public struct StoreRebuild: Sendable {
-    public struct Failure: Error, CustomStringConvertible {
-        public let description: String
+package struct StoreRebuild: Sendable {
+    package struct Failure: Error, CustomStringConvertible {
+        package let description: String
     }
 
     /// The initial keys and capabilities; nil keeps those of the store.
-    public var keyring: KeyRing?
+    package var keyring: KeyRing?
     /// The new monmap, with epoch 0.
-    public var monMap: MonMap
+    package var monMap: MonMap
 
-    public init(keyring: KeyRing?, monMap: MonMap) {
+    package init(keyring: KeyRing?, monMap: MonMap) {
         self.keyring = keyring
         self.monMap = monMap
     }
 
     /// Applies the changes one at a time, because each depends on the previous ones.
-    public func apply(to store: some KeyValueReader, with apply: (StoreTransaction) throws -> Void) throws {
+    package func apply(to store: some KeyValueReader, with apply: (StoreTransaction) throws -> Void) throws {
         guard let epoch = try store.version("osdmap", "last_committed"),
             let value = try store.value(of: StoreKey("osdmap", "full_\(epoch)"))
         else {

@@ -4,7 +4,7 @@ import NIOCore
 
 /// Applies the repairs that a check suggests, stage by stage, and checks again after each stage until no
 /// repair is left. Repairs of files outside the database are left to the caller.
-public struct StoreRepairer {
+package struct StoreRepairer {
     let store: any KeyValueReader
     private let files: StoreChecker.SmallFiles?
     private let start: StoreChecker.Start?
@@ -15,15 +15,15 @@ public struct StoreRepairer {
     /// Findings that cannot be repaired, including those that later checks no longer detect.
     private(set) var losses: [String: Finding] = [:]
     /// The number of repairs applied so far.
-    public private(set) var count = 0
+    package private(set) var count = 0
 
-    public typealias Apply = (StoreTransaction) throws -> Void
-    public typealias Log = (String) throws -> Void
+    package typealias Apply = (StoreTransaction) throws -> Void
+    package typealias Log = (String) throws -> Void
 
     /// - Parameters:
     ///   - start: loads the store as a monitor does at startup.
     ///   - mayBeOld: whether a newer value of a key may have been lost when the store was salvaged.
-    public init(
+    package init(
         _ store: any KeyValueReader, files: StoreChecker.SmallFiles? = nil, start: StoreChecker.Start? = nil,
         mayBeOld: @escaping (StoreKey) -> Bool = { _ in false }
     ) {
@@ -38,7 +38,7 @@ public struct StoreRepairer {
     ///   - apply: changes the store.
     ///   - log: receives a description of each repair before it is applied, and of each that fails.
     /// - Returns: the report of a final check.
-    public mutating func run(after first: CheckReport? = nil, apply: Apply, log: Log) throws -> CheckReport {
+    package mutating func run(after first: CheckReport? = nil, apply: Apply, log: Log) throws -> CheckReport {
         var known = first
         while true {
             let isOld = { [mayBeOld, replayed] key in mayBeOld(key) && !replayed.contains(key) }

@@ -1,15 +1,15 @@
 import MonitorStore
 
 /// A Paxos service that keeps its versions in the store.
-public struct StoreService: Sendable, Hashable {
+package struct StoreService: Sendable, Hashable {
     /// The service's key prefix, such as `osdmap`.
-    public let prefix: String
+    package let prefix: String
     /// Whether the service keeps full maps (`full_N`) in addition to incrementals.
-    public let stashesFullMaps: Bool
+    package let stashesFullMaps: Bool
 
     /// All services, in the order in which a monitor refreshes them (src/mon/mon_types.h, `PAXOS_*`).
     /// `nvmeofgw` was added in 20.2, and in some vendors' builds of 19.2.
-    public static let all: [StoreService] = [
+    package static let all: [StoreService] = [
         StoreService(prefix: "mdsmap", stashesFullMaps: false),
         StoreService(prefix: "osdmap", stashesFullMaps: true),
         StoreService(prefix: "logm", stashesFullMaps: true),

@@ -1,7 +1,7 @@
 extension SeededRandom {
     /// Returns `bytes` with up to three random mutations: a flipped bit, a truncation, bytes that are
     /// overwritten, inserted, duplicated or removed, or four bytes of 0xff that look like a huge length.
-    public mutating func damage(_ bytes: [UInt8]) -> [UInt8] {
+    package mutating func damage(_ bytes: [UInt8]) -> [UInt8] {
         guard !bytes.isEmpty else { return [UInt8.random(in: 0...255, using: &self)] }
         var result = bytes
         for _ in 0..<Int.random(in: 1...3, using: &self) {
@@ -23,7 +23,7 @@ extension SeededRandom {
     }
 
     /// Returns `bytes` with random mutations that move no byte, so that most of the input still decodes.
-    public mutating func damageInPlace(_ bytes: [UInt8]) -> [UInt8] {
+    package mutating func damageInPlace(_ bytes: [UInt8]) -> [UInt8] {
         guard !bytes.isEmpty else { return bytes }
         var result = bytes
         for _ in 0..<Int.random(in: 1...3, using: &self) {
@@ -44,7 +44,7 @@ extension SeededRandom {
 extension SeededRandom {
     /// Returns `text` with up to four random mutations. Besides the byte mutations, words and lines are
     /// duplicated, repeated many times, removed, or replaced with other words or with extreme numbers.
-    public mutating func damageText(_ text: [UInt8]) -> [UInt8] {
+    package mutating func damageText(_ text: [UInt8]) -> [UInt8] {
         var result = text
         for _ in 0..<Int.random(in: 1...4, using: &self) {
             guard !result.isEmpty, result.count < 1 << 18 else { break }

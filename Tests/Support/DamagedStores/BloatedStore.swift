@@ -3,11 +3,11 @@ import MonitorStore
 import NIOCore
 
 /// Adds overwritten values to a store, as a monitor does while it cannot compact.
-public enum BloatedStore {
+package enum BloatedStore {
     /// - Parameters:
     ///   - live: the MiB of incompressible values that remain.
     ///   - rounds: how often they are written. LevelDB leaves up to three overlapping tables alone.
-    public static func fill(_ path: String, live: Int, rounds: Int = 3) throws {
+    package static func fill(_ path: String, live: Int, rounds: Int = 3) throws {
         let random = try FileHandle(forReadingFrom: URL(filePath: "/dev/urandom"))
         var options = StoreOptions()
         options.leveldb.writeBufferSize = 256 << 20

@@ -1,14 +1,14 @@
 import Foundation
 
 /// Queries a daemon's admin socket as `ceph daemon PATH …` does, without the cost of starting a program.
-public enum AdminClient {
-    public struct Failure: Error, CustomStringConvertible {
-        public let description: String
+package enum AdminClient {
+    package struct Failure: Error, CustomStringConvertible {
+        package let description: String
     }
 
     /// Runs a command.
     /// - Returns: the reply.
-    public static func ask(_ command: String, _ arguments: [String: Any] = [:], at path: String) throws
+    package static func ask(_ command: String, _ arguments: [String: Any] = [:], at path: String) throws
         -> Data
     {
         let descriptor = try connect(path)
@@ -25,7 +25,7 @@ public enum AdminClient {
     }
 
     /// Runs a command whose reply is a JSON object.
-    public static func object(_ command: String, at path: String) throws -> [String: Any] {
+    package static func object(_ command: String, at path: String) throws -> [String: Any] {
         let answer = try ask(command, at: path)
         guard let object = try JSONSerialization.jsonObject(with: answer) as? [String: Any] else {
             throw Failure(description: "\(command) is answered by no object")

@@ -1,7 +1,7 @@
 /// Byte strings that Unicode-aware code confuses, splits in the wrong place, or fails to escape.
-public enum AwkwardBytes {
+package enum AwkwardBytes {
     /// Pairs of different bytes that are equal as Swift strings, or after invalid UTF-8 is replaced.
-    public static let lookalikes: [([UInt8], [UInt8])] =
+    package static let lookalikes: [([UInt8], [UInt8])] =
         [
             ("caf\u{e9}", "cafe\u{301}"), ("K", "\u{212a}"), ("\u{c5}", "\u{212b}"), (";", "\u{37e}"),
             ("\u{d55c}", "\u{1112}\u{1161}\u{11ab}"), ("q\u{323}\u{307}", "q\u{307}\u{323}"),
@@ -20,19 +20,19 @@ public enum AwkwardBytes {
         ].map { Array($0.utf8) } + [[0xc3], [0x80], [0xed, 0xa0, 0x80]] + lookalikes.flatMap { [$0, $1] }
 
     /// One to five awkward pieces, without a zero byte.
-    public static func random(using generator: inout some RandomNumberGenerator) -> [UInt8] {
+    package static func random(using generator: inout some RandomNumberGenerator) -> [UInt8] {
         (0..<Int.random(in: 1...5, using: &generator)).flatMap { _ in
             pieces.randomElement(using: &generator) ?? []
         }
     }
 
     /// The bytes as a JSON string for Ceph's parser, which takes any byte but a quote or a backslash as it is.
-    public static func json(_ bytes: [UInt8]) -> [UInt8] {
+    package static func json(_ bytes: [UInt8]) -> [UInt8] {
         [0x22] + bytes.flatMap { $0 == 0x22 || $0 == 0x5c ? [0x5c, $0] : [$0] } + [0x22]
     }
 
     /// Whether output is valid UTF-8 without characters that control a terminal.
-    public static func isSafeToShow(_ bytes: some Sequence<UInt8>) -> Bool {
+    package static func isSafeToShow(_ bytes: some Sequence<UInt8>) -> Bool {
         String(validating: Array(bytes), as: UTF8.self)?.unicodeScalars.allSatisfy {
             $0 == "\n" || $0 == "\t" || $0.properties.generalCategory != .control && $0 != "\u{202e}"
         } ?? false

@@ -2,16 +2,16 @@ import Foundation
 
 /// A real `ceph-mon` on a data directory, listening on free loopback ports. The process is stopped when this
 /// object is released.
-public final class CephMonitor {
-    public typealias Failure = ClusterHarness.Failure
+package final class CephMonitor {
+    package typealias Failure = ClusterHarness.Failure
 
-    public static var isInstalled: Bool {
+    package static var isInstalled: Bool {
         ["ceph-mon", "ceph", "monmaptool", "ceph-monstore-tool", "ceph-kvstore-tool"].allSatisfy {
             Program.installed($0) != nil
         }
     }
 
-    public let configuration: String
+    package let configuration: String
     let fsid: String
     let address: String
     private let directory: TemporaryDirectory
@@ -24,7 +24,7 @@ public final class CephMonitor {
     ///   - dataDirectory: the data directory, which the monitor modifies.
     ///   - known: the fsid and address of a store whose monmap already has free ports.
     ///   - root: a root with the `ceph-mon` and `ceph` of another release.
-    public init(
+    package init(
         name: String = "a", dataDirectory: String, known: (fsid: String, address: String)? = nil,
         root: CephRoot? = nil
     ) throws {
@@ -50,17 +50,17 @@ public final class CephMonitor {
 
     deinit { stop() }
 
-    public var processID: Int32 { process.processIdentifier }
-    public var log: String {
+    package var processID: Int32 { process.processIdentifier }
+    package var log: String {
         (try? String(contentsOfFile: "\(directory.path)/mon.\(name).log", encoding: .utf8)) ?? ""
     }
 
     /// Runs the `ceph` command against this monitor, with the monitors' own key.
-    public func ceph(_ arguments: String..., limit: Double = 30) throws -> ProgramResult {
+    package func ceph(_ arguments: String..., limit: Double = 30) throws -> ProgramResult {
         try ceph(arguments, limit: limit)
     }
 
-    public func ceph(_ arguments: [String], limit: Double = 30) throws -> ProgramResult {
+    package func ceph(_ arguments: [String], limit: Double = 30) throws -> ProgramResult {
         guard let root else { return try Self.runCeph(configuration, arguments, limit: limit) }
         let words = ["ceph"] + Self.options(configuration, limit: limit) + arguments
         return try root.run(words, limit: limit + 10)
@@ -70,14 +70,14 @@ public final class CephMonitor {
         ["-c", configuration, "-n", "mon.", "--connect-timeout", "\(Int(limit))"]
     }
 
-    public static func runCeph(
+    package static func runCeph(
         _ configuration: String, _ arguments: [String], limit: Double = 30
     ) throws -> ProgramResult {
         try Program.run("ceph", options(configuration, limit: limit) + arguments, limit: limit + 10)
     }
 
     /// Stops the monitor cleanly, and kills it if it has not exited within ten seconds.
-    public func stop() {
+    package func stop() {
         guard process.isRunning else { return }
         process.end()
     }
@@ -95,11 +95,11 @@ public final class CephMonitor {
     }
 
     /// Whether a loopback port is free.
-    public static func isFree(_ port: UInt16) -> Bool { (try? bound(to: port)) != nil }
+    package static func isFree(_ port: UInt16) -> Bool { (try? bound(to: port)) != nil }
 
     /// Returns a free port below the ephemeral range. An outgoing connection could take an ephemeral port
     /// while a monitor restarts.
-    public static func freePort() throws -> UInt16 {
+    package static func freePort() throws -> UInt16 {
         for _ in 0..<1000 {
             let port = UInt16.random(in: 10240..<32768)
             if isFree(port) { return port }

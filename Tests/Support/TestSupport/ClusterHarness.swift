@@ -1,27 +1,27 @@
 import Foundation
 
 /// The files of a test cluster in a temporary directory, and the means to start its daemons.
-public struct ClusterHarness {
-    public struct Failure: Error, CustomStringConvertible {
-        public let description: String
+package struct ClusterHarness {
+    package struct Failure: Error, CustomStringConvertible {
+        package let description: String
 
-        public init(description: String) { self.description = description }
+        package init(description: String) { self.description = description }
     }
 
-    public let directory: TemporaryDirectory
+    package let directory: TemporaryDirectory
     private let fsid: String
     /// The root whose programs make the keyring and the monmap; nil for this host's.
     private let root: CephRoot?
 
-    public var configuration: String { "\(directory.path)/ceph.conf" }
-    public var keyring: String { "\(directory.path)/keyring" }
-    public var monMap: String { "\(directory.path)/monmap" }
+    package var configuration: String { "\(directory.path)/ceph.conf" }
+    package var keyring: String { "\(directory.path)/keyring" }
+    package var monMap: String { "\(directory.path)/monmap" }
 
     /// Writes `ceph.conf`.
     /// - Parameters:
     ///   - store: an existing data directory with its keyring, for a single monitor.
     ///   - options: lines that continue the `[global]` section.
-    public init(
+    package init(
         in directory: TemporaryDirectory, fsid: String = UUID().uuidString.lowercased(), addresses: [String],
         store: String? = nil, engine: String = "leveldb", authentication: String = "cephx",
         options: String = "", root: CephRoot? = nil
@@ -51,7 +51,7 @@ public struct ClusterHarness {
     }
 
     /// Creates the keys of `mon.` and `client.admin`.
-    public func makeKeyring(_ arguments: [String] = []) throws {
+    package func makeKeyring(_ arguments: [String] = []) throws {
         func caps(_ services: String...) -> [String] {
             services.flatMap { ["--cap", $0, "allow *"] } + arguments
         }
@@ -63,7 +63,7 @@ public struct ClusterHarness {
     }
 
     /// - Parameter arguments: for `monmaptool`; by default those for a cluster of 16.2.
-    public func makeMonMap(
+    package func makeMonMap(
         _ members: [(name: String, address: String)],
         _ arguments: [String] = ["--set-min-mon-release", "16", "--enable-all-features"]
     ) throws {
@@ -73,7 +73,7 @@ public struct ClusterHarness {
             in: root)
     }
 
-    public func makeStore(_ name: String, with program: [String] = ["ceph-mon"], _ arguments: [String] = [])
+    package func makeStore(_ name: String, with program: [String] = ["ceph-mon"], _ arguments: [String] = [])
         throws
     {
         try Self.run(
@@ -82,7 +82,7 @@ public struct ClusterHarness {
     }
 
     /// Starts a daemon. Its output goes to `LABEL.out` and `LABEL.err`.
-    public func start(
+    package func start(
         _ program: [String], id: String, label: String? = nil, _ arguments: [String] = ["-f"],
         environment: [String: String] = [:]
     ) throws -> Process {

@@ -1,32 +1,32 @@
 /// The settings in which real clusters differ. ``DataCluster/init(_:originals:options:)`` starts such a cluster.
-public struct ClusterSetup: Sendable, CustomStringConvertible {
-    public enum Release: CaseIterable, Sendable { case pacific, reef, tentacle }
+package struct ClusterSetup: Sendable, CustomStringConvertible {
+    package enum Release: CaseIterable, Sendable { case pacific, reef, tentacle }
     /// The election strategy. Stretch mode implies `connectivity`.
-    public enum Election: CaseIterable, Sendable { case classic, disallow, connectivity, stretch }
-    public enum Protocols: CaseIterable, Sendable { case v1, v2, both }
+    package enum Election: CaseIterable, Sendable { case classic, disallow, connectivity, stretch }
+    package enum Protocols: CaseIterable, Sendable { case v1, v2, both }
     /// The connection mode of msgr v2.
-    public enum Mode: CaseIterable, Sendable { case crc, secure }
+    package enum Mode: CaseIterable, Sendable { case crc, secure }
     /// On-wire compression, which Ceph negotiates for connections with OSDs.
-    public enum Compression: CaseIterable, Sendable { case plain, snappy }
-    public enum Checksums: CaseIterable, Sendable { case sums, noSums }
-    public enum Authentication: CaseIterable, Sendable { case noAuth, aes, aes256k }
-    public enum Family: CaseIterable, Sendable { case ipv4, ipv6, dualStack }
-    public enum Engine: CaseIterable, Sendable { case leveldb, rocksdb }
+    package enum Compression: CaseIterable, Sendable { case plain, snappy }
+    package enum Checksums: CaseIterable, Sendable { case sums, noSums }
+    package enum Authentication: CaseIterable, Sendable { case noAuth, aes, aes256k }
+    package enum Family: CaseIterable, Sendable { case ipv4, ipv6, dualStack }
+    package enum Engine: CaseIterable, Sendable { case leveldb, rocksdb }
     /// The number of monitors.
-    public enum Size: CaseIterable, Sendable { case three, five }
+    package enum Size: CaseIterable, Sendable { case three, five }
 
-    public var release: Release
-    public var election: Election
-    public var protocols: Protocols
-    public var mode: Mode
-    public var compression: Compression
-    public var checksums: Checksums
-    public var authentication: Authentication
-    public var family: Family
-    public var engine: Engine
-    public var size: Size
+    package var release: Release
+    package var election: Election
+    package var protocols: Protocols
+    package var mode: Mode
+    package var compression: Compression
+    package var checksums: Checksums
+    package var authentication: Authentication
+    package var family: Family
+    package var engine: Engine
+    package var size: Size
 
-    public init(
+    package init(
         _ release: Release, _ election: Election = .classic, _ protocols: Protocols = .both,
         _ mode: Mode = .crc, _ compression: Compression = .plain, _ checksums: Checksums = .sums,
         _ authentication: Authentication = .aes, _ family: Family = .ipv4, _ engine: Engine = .rocksdb,
@@ -38,11 +38,11 @@ public struct ClusterSetup: Sendable, CustomStringConvertible {
     }
 
     /// The name of each setting's value. No two settings share a name.
-    public var values: [String] { Mirror(reflecting: self).children.map { "\($0.value)" } }
-    public var description: String { values.joined(separator: "-") }
+    package var values: [String] { Mirror(reflecting: self).children.map { "\($0.value)" } }
+    package var description: String { values.joined(separator: "-") }
 
     /// Whether Ceph supports this combination.
-    public var isValid: Bool {
+    package var isValid: Bool {
         if mode == .secure, protocols == .v1 || authentication == .noAuth { return false }
         if compression == .snappy, protocols == .v1 || release == .pacific { return false }
         if authentication == .aes256k, release != .tentacle { return false }
@@ -52,7 +52,7 @@ public struct ClusterSetup: Sendable, CustomStringConvertible {
     }
 
     /// The monitors' names in rank order.
-    public var monitors: [String] { size == .three ? ["a", "b", "c"] : ["a", "b", "c", "d", "e"] }
+    package var monitors: [String] { size == .three ? ["a", "b", "c"] : ["a", "b", "c", "d", "e"] }
 
     /// The root with the release's programs; nil for 16.2, which is installed on this host.
     func root() throws -> CephRoot? {

@@ -1,10 +1,10 @@
 /// Creates pools with the commands that users run.
 extension DataCluster {
     /// Whether the cluster's OSDs run 20.2.
-    public var isTentacle: Bool { root?.release == "tentacle" }
+    package var isTentacle: Bool { root?.release == "tentacle" }
 
     /// Creates a replicated pool with the failure domain `domain` (`osd` or `host`).
-    public func createCopies(
+    package func createCopies(
         _ name: String, size: Int = 3, minSize: Int = 2, domain: String = "host", application: String = "test"
     ) throws {
         let rule = "copies-\(domain)"
@@ -22,7 +22,7 @@ extension DataCluster {
 
     /// Creates an erasure-coded pool.
     /// - Parameter flags: the pool flags to set, such as `allow_ec_overwrites`.
-    public func createShards(_ name: String, k: Int, m: Int, domain: String = "host", flags: [String]) throws
+    package func createShards(_ name: String, k: Int, m: Int, domain: String = "host", flags: [String]) throws
     {
         let profile = ["k=\(k)", "m=\(m)", "crush-failure-domain=\(domain)", "stripe_unit=4096"]
         try clients.run("osd erasure-code-profile set", ["name": name, "profile": profile])
@@ -33,11 +33,11 @@ extension DataCluster {
         try clients.run("osd pool application enable", ["pool": name, "app": "test"])
     }
 
-    public func set(_ pool: String, _ variable: String, _ value: String) throws {
+    package func set(_ pool: String, _ variable: String, _ value: String) throws {
         try clients.run("osd pool set", ["pool": pool, "var": variable, "val": value])
     }
 
-    public func removePool(_ name: String) throws {
+    package func removePool(_ name: String) throws {
         try clients.run(
             "osd pool delete", ["pool": name, "pool2": name, "yes_i_really_really_mean_it": true])
     }

@@ -3,13 +3,13 @@ import Foundation
 /// Clusters that a ``ClusterSetup`` describes.
 extension DataCluster {
     /// The pool that ``init(_:originals:options:)`` creates.
-    public static let pool = "data"
+    package static let pool = "data"
 
     /// Starts the smallest cluster with these settings: monitors, a manager, two OSDs per site, and one pool.
     /// - Parameters:
     ///   - originals: the monitors that run ceph-mon.
     ///   - options: lines for `[global]`.
-    public convenience init(_ setup: ClusterSetup, originals: Set<String> = [], options: String = "") throws {
+    package convenience init(_ setup: ClusterSetup, originals: Set<String> = [], options: String = "") throws {
         let isStretch = setup.election == .stretch
         // Tests kill the OSDs of a site, and memstore would lose their data.
         try self.init(
@@ -39,17 +39,17 @@ extension DataCluster {
         """
 
     /// Describes each daemon that has exited by itself.
-    public var exits: [String] { monitors.exits + daemonExits }
+    package var exits: [String] { monitors.exits + daemonExits }
 
     /// Polls until a condition holds. Fails at once if a daemon exits, and needs no quorum to report a failure.
-    public func waitUntil(_ expectation: String, limit: Double = 90, _ holds: () throws -> Bool) throws {
+    package func waitUntil(_ expectation: String, limit: Double = 90, _ holds: () throws -> Bool) throws {
         try TestSupport.waitUntil(expectation, seconds: limit, every: 0.2, holds)
     }
 
     /// Waits until all running monitors form a quorum whose leader is one of `candidates`, if given.
     /// - Returns: the leader's name.
     @discardableResult
-    public func waitForLeader(among candidates: [String]? = nil) throws -> String {
+    package func waitForLeader(among candidates: [String]? = nil) throws -> String {
         let members = monitors.names.filter { monitors.processID($0) != nil }
         let candidates = candidates ?? members
         var leader = ""

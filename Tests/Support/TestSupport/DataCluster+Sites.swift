@@ -6,7 +6,7 @@ extension DataCluster {
 
     /// Creates a file system with MDS daemons of these names. One becomes active, and the others are
     /// standbys.
-    public func createFileSystem(_ name: String, servers: [String]) throws {
+    package func createFileSystem(_ name: String, servers: [String]) throws {
         let pools = ["\(name).meta", "\(name).data"]
         for pool in pools { try createCopies(pool, application: "cephfs") }
         try clients.run("fs new", ["fs_name": name, "metadata": pools[0], "data": pools[1]])
@@ -17,7 +17,7 @@ extension DataCluster {
         }
     }
 
-    public func activeMetadataServer() throws -> String? {
+    package func activeMetadataServer() throws -> String? {
         let systems = try clients.run("fs dump").object["filesystems"] as? [[String: Any]] ?? []
         let servers = (systems.first?["mdsmap"] as? [String: Any])?["info"] as? [String: [String: Any]] ?? [:]
         return servers.values.first { $0["state"] as? String == "up:active" }?["name"] as? String
@@ -25,7 +25,7 @@ extension DataCluster {
 
     // MARK: Programs
 
-    public func rados(_ arguments: String...) throws -> ProgramResult { try run(["rados"] + arguments) }
+    package func rados(_ arguments: String...) throws -> ProgramResult { try run(["rados"] + arguments) }
 
     private func run(_ words: [String]) throws -> ProgramResult {
         let words = [words[0], "-c", monitors.configuration] + words.dropFirst()
@@ -40,14 +40,14 @@ extension DataCluster {
     // MARK: Sites
 
     /// A data center of a stretch cluster.
-    public struct Site {
-        public let name: String
-        public let monitors: [String]
-        public let osds: [Int]
+    package struct Site {
+        package let name: String
+        package let monitors: [String]
+        package let osds: [Int]
     }
 
     /// The two sites that ``stretch()`` creates. Each has two hosts and half of the monitors.
-    public var sites: [Site] {
+    package var sites: [Site] {
         let half = monitors.names.count / 2
         return ["east", "west"].enumerated().map { index, name in
             Site(
@@ -57,10 +57,10 @@ extension DataCluster {
     }
 
     /// The last monitor, which belongs to neither site.
-    public var tiebreaker: String { monitors.names.last ?? "" }
+    package var tiebreaker: String { monitors.names.last ?? "" }
 
     /// Enables stretch mode in a cluster with four hosts and an odd number of monitors.
-    public func stretch() throws {
+    package func stretch() throws {
         for (index, site) in sites.enumerated() {
             let location = ["datacenter=\(site.name)"]
             try clients.run(
@@ -85,7 +85,7 @@ extension DataCluster {
     }
 
     /// The `stretch_mode` section of `osd dump`.
-    public func stretchMode() throws -> [String: Any] {
+    package func stretchMode() throws -> [String: Any] {
         try clients.run("osd dump").object["stretch_mode"] as? [String: Any] ?? [:]
     }
 

@@ -4,20 +4,20 @@ import Foundation
 ///
 /// Ceph's programs come from a root or from this host. Monitors run swift-ceph-mon unless they are listed in
 /// `originals`.
-public final class DataCluster {
-    public typealias Failure = OwnCluster.Failure
+package final class DataCluster {
+    package typealias Failure = OwnCluster.Failure
 
-    public let monitors: OwnCluster
-    public let clients: ObjectClients
+    package let monitors: OwnCluster
+    package let clients: ObjectClients
     /// The OSD ids on each host.
-    public let hosts: [[Int]]
+    package let hosts: [[Int]]
     let root: CephRoot?
     /// The root from which daemons are started from now on.
-    public var programs: CephRoot?
+    package var programs: CephRoot?
     private var daemons: [String: Process] = [:]
 
-    public var osds: [Int] { hosts.flatMap(\.self) }
-    public var directory: TemporaryDirectory { monitors.directory }
+    package var osds: [Int] { hosts.flatMap(\.self) }
+    package var directory: TemporaryDirectory { monitors.directory }
 
     /// - Parameters:
     ///   - names: the names of the monitors.
@@ -26,7 +26,7 @@ public final class DataCluster {
     ///   - options: lines for `[global]`.
     ///   - objectStore: the OSDs' backend. With `memstore`, their data does not survive a kill.
     ///   - setup: selects the monitors' store backend, and the kinds of addresses and keys.
-    public init(
+    package init(
         _ names: [String], originals: Set<String> = [], root: CephRoot?, hosts counts: [Int],
         options: String = "", objectStore: String = "bluestore", setup: ClusterSetup? = nil
     ) throws {
@@ -136,23 +136,23 @@ public final class DataCluster {
     }
 
     /// Starts a stopped daemon, such as `osd.0` or `mgr.x`.
-    public func start(_ name: String) throws { daemons[name] = try command(name, "-f") }
+    package func start(_ name: String) throws { daemons[name] = try command(name, "-f") }
 
     /// Kills a daemon with SIGKILL.
-    public func kill(_ name: String) {
+    package func kill(_ name: String) {
         guard let process = daemons.removeValue(forKey: name) else { return }
         process.crash()
     }
 
     /// Sends a signal to a daemon, for example to pause it (SIGSTOP) or resume it.
-    public func signal(_ name: String, _ signal: Int32) {
+    package func signal(_ name: String, _ signal: Int32) {
         if let process = daemons[name] { Foundation.kill(process.processIdentifier, signal) }
     }
 
     /// Stops a daemon cleanly.
-    public func stop(_ name: String) { daemons.removeValue(forKey: name)?.end() }
+    package func stop(_ name: String) { daemons.removeValue(forKey: name)?.end() }
 
-    public func isRunning(_ name: String) -> Bool { daemons[name]?.isRunning ?? false }
+    package func isRunning(_ name: String) -> Bool { daemons[name]?.isRunning ?? false }
 
     /// The last error output of each manager, OSD and MDS that has exited by itself.
     var daemonExits: [String] { daemons.filter { !$0.value.isRunning }.keys.sorted().map(errors) }
@@ -160,7 +160,7 @@ public final class DataCluster {
     // MARK: Waiting
 
     /// Polls until the closure returns a value.
-    public func wait<Answer>(
+    package func wait<Answer>(
         for what: String, limit: Double = 120, _ ask: () throws -> Answer?
     ) throws -> Answer {
         var timeout = Timeout(limit)
@@ -182,12 +182,12 @@ public final class DataCluster {
         return ([stat, String(groups), osds] + daemonExits).joined(separator: "\n")
     }
 
-    public func osdDump() throws -> [[String: Any]] {
+    package func osdDump() throws -> [[String: Any]] {
         try clients.run("osd dump").object["osds"] as? [[String: Any]] ?? []
     }
 
     /// Waits until exactly these OSDs are up.
-    public func waitForOSDs(up wanted: [Int], limit: Double = 120) throws {
+    package func waitForOSDs(up wanted: [Int], limit: Double = 120) throws {
         _ = try wait(for: "OSDs \(wanted) up", limit: limit) {
             let up = try osdDump().filter { $0["up"] as? Int == 1 }.compactMap { $0["osd"] as? Int }
             return up.sorted() == wanted.sorted() ? true : nil
@@ -195,13 +195,13 @@ public final class DataCluster {
     }
 
     /// Waits until fresh OSD reports show that every PG is active and clean.
-    public func waitForClean(limit: Double = 180) throws {
+    package func waitForClean(limit: Double = 180) throws {
         _ = try wait(for: "clean placement groups", limit: limit) { try isClean() ? true : nil }
     }
 
     /// Makes every running OSD report its PG statistics, and waits until the monitors have the manager's new digest.
     /// - Returns: false if an OSD does not reply.
-    public func flushStatistics() throws -> Bool {
+    package func flushStatistics() throws -> Bool {
         guard let numbers = try reportNumbers() else { return false }
         _ = try wait(for: "reports of the OSDs") {
             try numbers.allSatisfy { osd, number in
@@ -236,7 +236,7 @@ public final class DataCluster {
 
     /// The osdmap encoding errors that OSDs have reported. Each OSD re-encodes every map with Ceph's code,
     /// and compares the result with the monitors' map.
-    public func mapFaults() throws -> [String] {
+    package func mapFaults() throws -> [String] {
         let lost = try lostOSDs().map { "osd.\($0) is marked lost" }
         return lost
             + osds.flatMap { osd in
@@ -246,7 +246,7 @@ public final class DataCluster {
     }
 
     /// The OSDs that the map marks as lost.
-    public func lostOSDs() throws -> [Int] {
+    package func lostOSDs() throws -> [Int] {
         try osdDump().filter { $0["lost_at"] as? Int != 0 }.compactMap { $0["osd"] as? Int }
     }
 }

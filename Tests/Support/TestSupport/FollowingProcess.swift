@@ -1,14 +1,14 @@
 import Foundation
 
 /// A `monctl follow` process. It is killed when this object is released.
-public final class FollowingProcess {
-    public let archive: String
+package final class FollowingProcess {
+    package let archive: String
     private let cluster: OwnCluster
     private let options: [String]
     /// Nil after ``kill()``.
-    public private(set) var process: Process?
+    package private(set) var process: Process?
 
-    public init(_ cluster: OwnCluster, options: [String] = []) throws {
+    package init(_ cluster: OwnCluster, options: [String] = []) throws {
         (self.cluster, self.options) = (cluster, options)
         archive = "\(cluster.directory.path)/archive"
         try start()
@@ -16,7 +16,7 @@ public final class FollowingProcess {
 
     deinit { kill() }
 
-    public func start() throws {
+    package func start() throws {
         let process = Process()
         process.executableURL = URL(fileURLWithPath: Program.built("monctl"))
         process.arguments = ["-c", cluster.configuration, "follow", archive] + options
@@ -28,14 +28,14 @@ public final class FollowingProcess {
     }
 
     /// Sends SIGKILL, and waits for the exit.
-    public func kill() {
+    package func kill() {
         guard let process else { return }
         process.crash()
         self.process = nil
     }
 
     /// The standard error of all runs so far.
-    public var messages: String {
+    package var messages: String {
         let names = (try? FileManager.default.contentsOfDirectory(atPath: cluster.directory.path)) ?? []
         return names.filter { $0.hasPrefix("follow-") }.map {
             (try? String(contentsOfFile: "\(cluster.directory.path)/\($0)", encoding: .utf8)) ?? ""

@@ -1,11 +1,11 @@
 import Foundation
 
 /// Sends commands through librados, as applications do (`Fixtures/interop/ask.py`).
-public enum LibradosClient {
+package enum LibradosClient {
     /// Debian's Python, for which Ceph's bindings are built.
-    public static let python = "/usr/bin/python3"
+    package static let python = "/usr/bin/python3"
 
-    public static let isInstalled: Bool = {
+    package static let isInstalled: Bool = {
         guard FileManager.default.isExecutableFile(atPath: python) else { return false }
         return (try? Program.run(python, ["-c", "import rados"]))?.status == 0
     }()
@@ -14,7 +14,7 @@ public enum LibradosClient {
     /// - Parameters:
     ///   - commands: one JSON object per command.
     ///   - options: Ceph options such as `name=client.x` or `key=…`.
-    public static func ask(
+    package static func ask(
         _ configuration: String, _ commands: [String], options: [String] = [], limit: Double = 120
     ) throws -> [String] {
         let files = try TemporaryDirectory()
@@ -30,7 +30,7 @@ public enum LibradosClient {
     }
 
     /// The commands of `Fixtures/interop/NAME.jsonl`.
-    public static func commands(_ name: String) throws -> [String] {
+    package static func commands(_ name: String) throws -> [String] {
         try String(contentsOfFile: "\(Fixtures.directory)/interop/\(name).jsonl", encoding: .utf8)
             .split(separator: "\n").map(String.init)
     }

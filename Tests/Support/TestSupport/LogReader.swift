@@ -1,17 +1,17 @@
 import Foundation
 
 /// Reads a daemon's log from some offset on.
-public struct LogReader {
+package struct LogReader {
     let path: String
     var offset = 0
 
     private var contents: Data { FileManager.default.contents(atPath: path) ?? Data() }
 
     /// The same log without the lines that it has now.
-    public func fromNow() -> LogReader { LogReader(path: path, offset: contents.count) }
+    package func fromNow() -> LogReader { LogReader(path: path, offset: contents.count) }
 
     /// The complete lines that contain `text`. Searches bytes, because tests poll debug logs of many megabytes.
-    public func lines(with text: String) -> [String] {
+    package func lines(with text: String) -> [String] {
         let newline = UInt8(ascii: "\n")
         var rest = contents.dropFirst(offset)
         var lines: [String] = []
@@ -27,12 +27,12 @@ public struct LogReader {
 }
 
 extension OwnCluster {
-    public func logReader(_ name: String) -> LogReader {
+    package func logReader(_ name: String) -> LogReader {
         LogReader(path: "\(directory.path)/mon.\(name).log")
     }
 
     /// A monitor's copy of the cluster log.
-    public func clusterLogReader(_ name: String) -> LogReader {
+    package func clusterLogReader(_ name: String) -> LogReader {
         LogReader(path: "\(directory.path)/mon.\(name).cluster.log")
     }
 }

@@ -1,23 +1,23 @@
 import Foundation
 
 /// The shell commands on a Markdown page of the repository.
-public struct ManualPage {
-    public struct Command: Hashable, Sendable {
+package struct ManualPage {
+    package struct Command: Hashable, Sendable {
         /// The path of the page, relative to the repository.
-        public let page: String
+        package let page: String
         /// The text after a `$`, or an entire `sh` block. Continued lines are joined.
-        public let text: String
+        package let text: String
         /// The lines between the command and the next one, without trailing empty lines.
-        public fileprivate(set) var output: [String] = []
+        package fileprivate(set) var output: [String] = []
     }
 
     /// The commands in code blocks.
-    public private(set) var commands: [Command] = []
+    package private(set) var commands: [Command] = []
     /// The code spans outside blocks that may be commands: a lowercase word followed by more words.
-    public private(set) var inlineCommands: [Command] = []
+    package private(set) var inlineCommands: [Command] = []
     private let path: String
 
-    public init(_ path: String) throws {
+    package init(_ path: String) throws {
         self.path = path
         let text = try String(contentsOf: Repository.root.appendingPathComponent(path), encoding: .utf8)
         // Prose and code blocks alternate.

@@ -2,9 +2,9 @@ import Foundation
 
 /// Simulates hosts as network namespaces on one bridge, with links that can be cut in either direction. The
 /// namespaces are deleted when this object is released.
-public final class NetworkLab {
+package final class NetworkLab {
     /// Whether namespaces can be created, which needs root and kernel support.
-    public static let isPossible: Bool = {
+    package static let isPossible: Bool = {
         guard getuid() == 0, Program.installed("ip") != nil else { return false }
         let probe = "sm-probe-\(getpid())"
         guard (try? ip("netns", "add", probe)) != nil else { return false }
@@ -16,7 +16,7 @@ public final class NetworkLab {
     private let network = "10.\(200 + Int(getpid()) % 50).\(Int(getpid()) / 50 % 250)"
     private var cuts: [(host: String, target: String)] = []
 
-    public init(_ names: [String]) throws {
+    package init(_ names: [String]) throws {
         self.names = names
         try Self.ip("link", "add", prefix, "type", "bridge")
         try Self.ip("addr", "add", "\(network).254/24", "dev", prefix)
@@ -38,14 +38,14 @@ public final class NetworkLab {
         _ = try? Self.ip("link", "del", prefix)
     }
 
-    public func namespace(_ name: String) -> String { "\(prefix)-\(name)" }
+    package func namespace(_ name: String) -> String { "\(prefix)-\(name)" }
 
-    public func address(_ name: String) -> String {
+    package func address(_ name: String) -> String {
         "\(network).\((names.firstIndex(of: name) ?? 0) + 1)"
     }
 
     /// Drops the packets from one host to another, by sending them to an unused MAC address.
-    public func cut(_ host: String, _ target: String) throws {
+    package func cut(_ host: String, _ target: String) throws {
         try inside(
             host, "neigh", "replace", address(target), "lladdr", "02:00:00:00:00:99", "nud", "permanent",
             "dev", "eth0")
@@ -54,7 +54,7 @@ public final class NetworkLab {
 
     /// Cuts the links between a host and others in both directions. The host stays reachable from outside the
     /// lab.
-    public func isolate(_ host: String, from others: [String]) throws {
+    package func isolate(_ host: String, from others: [String]) throws {
         for other in others {
             try cut(host, other)
             try cut(other, host)
@@ -62,10 +62,10 @@ public final class NetworkLab {
     }
 
     /// Takes a host's link down, as if its cable were unplugged.
-    public func unplug(_ host: String) throws { try Self.ip("link", "set", "\(prefix)\(host)", "down") }
-    public func plug(_ host: String) throws { try Self.ip("link", "set", "\(prefix)\(host)", "up") }
+    package func unplug(_ host: String) throws { try Self.ip("link", "set", "\(prefix)\(host)", "down") }
+    package func plug(_ host: String) throws { try Self.ip("link", "set", "\(prefix)\(host)", "up") }
 
-    public func heal() throws {
+    package func heal() throws {
         for (host, target) in cuts { try inside(host, "neigh", "del", address(target), "dev", "eth0") }
         cuts = []
     }

@@ -2,13 +2,13 @@ import Foundation
 
 /// librados clients that write and read objects during failures, and track the data that the cluster must
 /// have (`Fixtures/interop/objects.py`). They are stopped when this object is released.
-public final class ObjectClients {
-    public struct Failure: Error, CustomStringConvertible {
-        public let description: String
+package final class ObjectClients {
+    package struct Failure: Error, CustomStringConvertible {
+        package let description: String
     }
 
     /// The kinds of writes that clients make to a pool's objects.
-    public enum Changes: Sendable {
+    package enum Changes: Sendable {
         case all
         /// Only the writes that an erasure-coded pool without overwrites allows.
         case whole
@@ -33,7 +33,7 @@ public final class ObjectClients {
     private let errors: String
 
     /// - Parameter directory: a directory that has the same path inside `root`.
-    public init(_ configuration: String, in directory: TemporaryDirectory, root: CephRoot?) throws {
+    package init(_ configuration: String, in directory: TemporaryDirectory, root: CephRoot?) throws {
         let script = "\(directory.path)/objects.py"
         try FileManager.default.copyItem(atPath: "\(Fixtures.directory)/interop/objects.py", toPath: script)
         errors = "\(directory.path)/clients.err"
@@ -90,19 +90,19 @@ public final class ObjectClients {
 
     // MARK: Commands
 
-    public struct Reply {
-        public let code: Int
-        public let status: String
-        public let output: String
+    package struct Reply {
+        package let code: Int
+        package let status: String
+        package let output: String
 
         /// The output, parsed as a JSON object.
-        public var object: [String: Any] {
+        package var object: [String: Any] {
             (try? JSONSerialization.jsonObject(with: Data(output.utf8)) as? [String: Any]) ?? [:]
         }
     }
 
     /// Sends a command to the monitors, or to an OSD.
-    public func command(
+    package func command(
         _ prefix: String, _ arguments: [String: Any] = [:], osd: Int? = nil, limit: Double = 60
     ) throws -> Reply {
         var request: [String: Any] = [
@@ -117,7 +117,7 @@ public final class ObjectClients {
 
     /// A command that must succeed.
     @discardableResult
-    public func run(_ prefix: String, _ arguments: [String: Any] = [:], limit: Double = 60) throws -> Reply {
+    package func run(_ prefix: String, _ arguments: [String: Any] = [:], limit: Double = 60) throws -> Reply {
         let reply = try command(prefix, arguments, limit: limit)
         guard reply.code == 0 else {
             throw Failure(description: "\(prefix) \(arguments): \(reply.code) \(reply.status)")
@@ -128,7 +128,7 @@ public final class ObjectClients {
     /// Sends commands all at once, which must succeed, and creates and removes snapshots of `pool` for some seconds.
     /// - Returns: the seconds of the longest write to `bystander` in that time.
     @discardableResult
-    public func burst(_ commands: [[String: Any]], snapshotsOf pool: String, seconds: Int, bystander: String)
+    package func burst(_ commands: [[String: Any]], snapshotsOf pool: String, seconds: Int, bystander: String)
         throws -> Double
     {
         let answer = try ask(
@@ -146,7 +146,7 @@ public final class ObjectClients {
 
     /// Starts clients that write to a pool, and one that reads what they write.
     /// - Parameter pause: the seconds between two writes of a client.
-    public func write(
+    package func write(
         to pool: String, _ changes: Changes = .all, writers: Int = 1, snapshots: Bool = false,
         seed: UInt64 = 0, pause: Double = 0.01
     ) throws {
@@ -159,17 +159,17 @@ public final class ObjectClients {
     }
 
     /// The lost or stale data that reads have found, and the operations that failed.
-    public private(set) var violations: [String] = []
+    package private(set) var violations: [String] = []
 
     /// The number of acknowledged writes in each pool.
-    public func progress() throws -> [String: Int] {
+    package func progress() throws -> [String: Int] {
         let answer = try ask("progress", [:], limit: 30)
         violations = answer["violations"] as? [String] ?? []
         return answer["done"] as? [String: Int] ?? [:]
     }
 
     /// Waits until every pool has acknowledged `more` further writes.
-    public func waitForWrites(_ more: Int = 5, limit: Double = 120) throws {
+    package func waitForWrites(_ more: Int = 5, limit: Double = 120) throws {
         let wanted = try progress().mapValues { $0 + more }
         var timeout = Timeout(limit)
         while true {
@@ -186,7 +186,7 @@ public final class ObjectClients {
 
     /// Lets the clients finish, and reads everything back.
     /// - Returns: the number of objects, including those in snapshots.
-    public func stopAndCheck(limit: Double = 120) throws -> Int {
+    package func stopAndCheck(limit: Double = 120) throws -> Int {
         try ask("stop", [:], limit: limit)
         let answer = try ask("check", [:], limit: limit)
         violations = answer["violations"] as? [String] ?? []
@@ -194,22 +194,22 @@ public final class ObjectClients {
     }
 
     /// Discards the stopped clients, so that later checks ignore their objects.
-    public func forget() throws { try ask("forget", [:], limit: 60) }
+    package func forget() throws { try ask("forget", [:], limit: 60) }
 
     /// Reads everything back while the clients keep writing.
-    public func check(limit: Double = 120) throws -> Int {
+    package func check(limit: Double = 120) throws -> Int {
         try ask("check", [:], limit: limit)["count"] as? Int ?? 0
     }
 
     /// Writes one object.
     /// - Returns: whether the write was acknowledged in time.
-    public func put(_ content: String, as name: String, in pool: String, limit: Double = 60) throws -> Bool {
+    package func put(_ content: String, as name: String, in pool: String, limit: Double = 60) throws -> Bool {
         try ask("put", ["pool": pool, "name": name, "content": content], limit: limit)["code"] as? Int == 0
     }
 
     /// Reads one object.
     /// - Returns: nil on a timeout.
-    public func get(_ name: String, in pool: String, limit: Double = 60) throws -> String? {
+    package func get(_ name: String, in pool: String, limit: Double = 60) throws -> String? {
         try ask("get", ["pool": pool, "name": name], limit: limit)["content"] as? String
     }
 }

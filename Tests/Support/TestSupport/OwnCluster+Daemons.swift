@@ -3,16 +3,16 @@ import Foundation
 /// Runs Ceph's managers, OSDs and MDS daemons on this host.
 extension OwnCluster {
     /// Whether Ceph's daemons are installed.
-    public static var hasDaemons: Bool {
+    package static var hasDaemons: Bool {
         CephMonitor.isInstalled
             && ["ceph-mgr", "ceph-osd", "ceph-mds", "rados"].allSatisfy { Program.installed($0) != nil }
     }
 
     /// An option for ``init(_:options:)`` that uses several network threads, as on a host with many cores.
-    public static let manyThreads = "ms_async_op_threads = 3"
+    package static let manyThreads = "ms_async_op_threads = 3"
 
     /// Sections for ``init(_:options:)`` that Ceph's other daemons need.
-    public static let daemonOptions = """
+    package static let daemonOptions = """
         osd_pool_default_size = 2
         osd_pool_default_min_size = 1
         osd_crush_chooseleaf_type = 0
@@ -32,7 +32,7 @@ extension OwnCluster {
 
     /// Starts one of Ceph's daemons, such as `mgr.x`, `osd.0` or `mds.m`, creating it if needed. OSDs are
     /// numbered from 0.
-    public func startDaemon(_ name: String) throws {
+    package func startDaemon(_ name: String) throws {
         let parts = name.split(separator: ".").map(String.init)
         guard parts.count == 2 else { throw Failure(description: "\(name) is no daemon's name") }
         let data = "\(directory.path)/\(name)"
@@ -59,7 +59,7 @@ extension OwnCluster {
     }
 
     /// Kills one of Ceph's daemons.
-    public func killDaemon(_ name: String) {
+    package func killDaemon(_ name: String) {
         guard let process = daemons.removeValue(forKey: name) else { return }
         process.crash()
     }

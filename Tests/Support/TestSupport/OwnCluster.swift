@@ -2,22 +2,22 @@ import Foundation
 
 /// A cluster of swift-ceph-mon processes, optionally mixed with ceph-mon, on free loopback ports. The
 /// processes are stopped when this object is released.
-public final class OwnCluster {
-    public typealias Failure = ClusterHarness.Failure
+package final class OwnCluster {
+    package typealias Failure = ClusterHarness.Failure
 
     let harness: ClusterHarness
 
     /// The path of swift-ceph-mon: `MONITOR_PROGRAM`, or else the program of this build.
-    public static let executable =
+    package static let executable =
         ProcessInfo.processInfo.environment["MONITOR_PROGRAM"] ?? Program.built("swift-ceph-mon")
 
-    public let configuration: String
-    public private(set) var names: [String]
+    package let configuration: String
+    package private(set) var names: [String]
     /// Each monitor's addresses, as `[v2:…,v1:…]`.
-    public private(set) var addresses: [String]
-    public let directory: TemporaryDirectory
+    package private(set) var addresses: [String]
+    package let directory: TemporaryDirectory
     /// The monitors that run `ceph-mon`. A change takes effect at a monitor's next start.
-    public var originals: Set<String>
+    package var originals: Set<String>
     private var processes: [String: Process] = [:]
     var daemons: [String: Process] = [:]
 
@@ -32,7 +32,7 @@ public final class OwnCluster {
     ///   - options: lines for `[global]`.
     ///   - network: a lab with one host per monitor, named like the monitor.
     ///   - setup: selects the kinds of addresses and keys.
-    public init(
+    package init(
         _ names: [String] = ["a"], originals: Set<String> = [], originalRoot: CephRoot? = nil,
         root: CephRoot? = nil, engine: String = "leveldb", options: String = "",
         environment: [String: String] = [:], network: NetworkLab? = nil,
@@ -86,7 +86,7 @@ public final class OwnCluster {
     }
 
     /// Runs `--mkfs` with the program that the monitor uses.
-    public func makeStore(_ name: String) throws {
+    package func makeStore(_ name: String) throws {
         // A new cluster starts at the release of the Ceph programs that will join it. With a setup, a monitor that
         // joins later gets the same arguments as ceph-mon.
         let needsRelease = !originals.contains(name) && (setup == nil || processes.isEmpty)
@@ -95,25 +95,25 @@ public final class OwnCluster {
     }
 
     /// Replaces a stopped monitor's store with an empty one.
-    public func wipe(_ name: String) throws {
+    package func wipe(_ name: String) throws {
         try FileManager.default.removeItem(atPath: dataDirectory(name))
         try makeStore(name)
     }
 
-    public func dataDirectory(_ name: String = "a") -> String { "\(directory.path)/mon.\(name)" }
-    public func socket(_ name: String = "a") -> String { "\(directory.path)/mon.\(name).asok" }
-    public func log(_ name: String = "a") -> String {
+    package func dataDirectory(_ name: String = "a") -> String { "\(directory.path)/mon.\(name)" }
+    package func socket(_ name: String = "a") -> String { "\(directory.path)/mon.\(name).asok" }
+    package func log(_ name: String = "a") -> String {
         (try? String(contentsOfFile: "\(directory.path)/mon.\(name).log", encoding: .utf8)) ?? ""
     }
 
     /// The standard error output of a monitor's latest run.
-    public func errorOutput(_ name: String) throws -> String {
+    package func errorOutput(_ name: String) throws -> String {
         try String(contentsOfFile: "\(directory.path)/\(name).err", encoding: .utf8)
     }
 
     /// Starts a new monitor, which joins the cluster at the last rank.
     /// - Parameter location: the CRUSH location, which a stretch cluster requires.
-    public func join(_ name: String, location: String? = nil) throws {
+    package func join(_ name: String, location: String? = nil) throws {
         let map = try ceph("mon", "getmap", "-o", harness.monMap, limit: 120)
         guard map.status == 0 else { throw Failure(description: map.errorText) }
         try makeStore(name)
@@ -133,14 +133,14 @@ public final class OwnCluster {
     }
 
     /// Drops a stopped monitor from ``names`` and ``addresses``. The monmap does not change.
-    public func forget(_ name: String) {
+    package func forget(_ name: String) {
         guard let index = names.firstIndex(of: name) else { return }
         names.remove(at: index)
         addresses.remove(at: index)
     }
 
     /// Waits for a monitor to exit by itself, and returns its exit status.
-    public func exitStatus(_ name: String, limit: Double = 20) -> Int32? {
+    package func exitStatus(_ name: String, limit: Double = 20) -> Int32? {
         let deadline = Date().addingTimeInterval(limit)
         while let process = processes[name], Date() < deadline {
             guard process.isRunning else { return process.terminationStatus }
@@ -149,7 +149,7 @@ public final class OwnCluster {
         return nil
     }
 
-    public func start(_ name: String = "a", _ more: String...) throws { try start(name, arguments: more) }
+    package func start(_ name: String = "a", _ more: String...) throws { try start(name, arguments: more) }
 
     private func start(_ name: String, arguments more: [String]) throws {
         let namespace = network.map { ["ip", "netns", "exec", $0.namespace(name)] } ?? []
@@ -157,10 +157,10 @@ public final class OwnCluster {
             namespace + program(name), id: name, ["-f"] + more, environment: environment)
     }
 
-    public func processID(_ name: String = "a") -> Int32? { processes[name]?.processIdentifier }
+    package func processID(_ name: String = "a") -> Int32? { processes[name]?.processIdentifier }
 
     /// A monitor's resident memory in bytes.
-    public func residentMemory(_ name: String = "a") -> Int? {
+    package func residentMemory(_ name: String = "a") -> Int? {
         guard let process = processID(name),
             let text = try? String(contentsOfFile: "/proc/\(process)/status", encoding: .utf8),
             let line = text.split(separator: "\n").first(where: { $0.hasPrefix("VmRSS:") })
@@ -170,14 +170,14 @@ public final class OwnCluster {
     }
 
     /// A monitor's `mon_status`; nil if it does not reply.
-    public func status(_ name: String) -> [String: Any]? {
+    package func status(_ name: String) -> [String: Any]? {
         try? AdminClient.object("mon_status", at: socket(name))
     }
 
     /// Waits until exactly these monitors form a quorum.
     /// - Returns: the time that this took, in seconds.
     @discardableResult
-    public func waitForQuorum(of members: [String]? = nil, limit: Double = 60) throws -> Double {
+    package func waitForQuorum(of members: [String]? = nil, limit: Double = 60) throws -> Double {
         let members = members ?? names
         let ranks = names.indices.filter { members.contains(names[$0]) }
         let began = Date()
@@ -199,7 +199,7 @@ public final class OwnCluster {
     }
 
     /// The status and last error output of each monitor that has exited by itself, for a failure message.
-    public var exits: [String] {
+    package var exits: [String] {
         names.compactMap { name in
             guard let process = processes[name], !process.isRunning else { return nil }
             let errors = (try? errorOutput(name)) ?? ""
@@ -208,13 +208,13 @@ public final class OwnCluster {
     }
 
     /// The leader's name; nil if there is no leader.
-    public func leader() -> String? { names.first { status($0)?["state"] as? String == "leader" } }
+    package func leader() -> String? { names.first { status($0)?["state"] as? String == "leader" } }
 
     /// Waits until all stores have the same contents, which is the case when no commit is in flight. The
     /// monitors keep running.
     /// - Parameter ignored: a prefix to exclude from the comparison.
     /// - Returns: the number of keys compared.
-    public func waitForEqualStores(limit: Double = 60, ignoring ignored: String? = nil) throws -> Int {
+    package func waitForEqualStores(limit: Double = 60, ignoring ignored: String? = nil) throws -> Int {
         let deadline = Date().addingTimeInterval(limit)
         var differences: [String] = []
         while Date() < deadline {
@@ -247,12 +247,12 @@ public final class OwnCluster {
     }
 
     /// Stops a monitor cleanly, and kills it if it has not exited within ten seconds.
-    public func stop(_ name: String = "a") {
+    package func stop(_ name: String = "a") {
         processes.removeValue(forKey: name)?.end()
     }
 
     /// Stops a monitor with SIGTERM, and fails unless it was running and exits with status 0.
-    public func shutDown(_ name: String) throws {
+    package func shutDown(_ name: String) throws {
         guard let process = processes[name], process.isRunning else {
             throw Failure(description: "cannot stop mon.\(name): it is not running")
         }
@@ -264,7 +264,7 @@ public final class OwnCluster {
     }
 
     /// Kills a monitor with SIGKILL.
-    public func kill(_ name: String = "a") {
+    package func kill(_ name: String = "a") {
         guard let process = processes.removeValue(forKey: name) else { return }
         process.crash()
     }
@@ -272,7 +272,7 @@ public final class OwnCluster {
     /// Repeats a command until its output matches.
     /// - Parameter limit: the timeout in seconds.
     @discardableResult
-    public func wait(
+    package func wait(
         _ arguments: [String], limit: Double = 60, until isWanted: (String) -> Bool
     ) throws -> String {
         var (text, errors) = ("", "")
@@ -287,11 +287,11 @@ public final class OwnCluster {
         return text
     }
 
-    public func ceph(_ arguments: String..., limit: Double = 30) throws -> ProgramResult {
+    package func ceph(_ arguments: String..., limit: Double = 30) throws -> ProgramResult {
         try ceph(arguments, limit: limit)
     }
 
-    public func ceph(_ arguments: [String], limit: Double = 30) throws -> ProgramResult {
+    package func ceph(_ arguments: [String], limit: Double = 30) throws -> ProgramResult {
         let words = ["ceph", "-c", configuration, "--connect-timeout", "\(Int(limit))"] + arguments
         if let originalRoot { return try originalRoot.run(words, limit: limit + 10) }
         return try Program.run(words[0], Array(words.dropFirst()), limit: limit + 10)

@@ -1,11 +1,11 @@
 import Foundation
 
 /// Runs swift-ceph-mon on an existing store, after changing its monmap to free ports.
-public final class OwnMonitor {
+package final class OwnMonitor {
     private let process: Process
-    public let configuration: String
+    package let configuration: String
 
-    public static func start(on store: String, in directory: TemporaryDirectory) throws -> OwnMonitor? {
+    package static func start(on store: String, in directory: TemporaryDirectory) throws -> OwnMonitor? {
         // `CephMonitor` changes the monmap's addresses. It is stopped before swift-ceph-mon starts.
         let original = try CephMonitor(dataDirectory: store)
         original.stop()
@@ -14,18 +14,18 @@ public final class OwnMonitor {
     }
 
     /// Starts mon.a.
-    public init(_ harness: ClusterHarness) throws {
+    package init(_ harness: ClusterHarness) throws {
         configuration = harness.configuration
         process = try harness.start([Program.built("swift-ceph-mon")], id: "a", label: "own")
     }
 
     deinit { stop() }
 
-    public func ceph(_ arguments: String...) throws -> ProgramResult {
+    package func ceph(_ arguments: String...) throws -> ProgramResult {
         try CephMonitor.runCeph(configuration, arguments)
     }
 
-    public func stop() {
+    package func stop() {
         guard process.isRunning else { return }
         process.end()
     }

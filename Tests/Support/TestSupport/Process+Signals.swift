@@ -5,7 +5,7 @@ extension Process {
     ///
     /// Pool threads block most signals and a child inherits the mask, so otherwise ceph-mon would never see
     /// SIGTERM.
-    public func start() throws {
+    package func start() throws {
         var none = sigset_t()
         var before = sigset_t()
         sigemptyset(&none)
@@ -15,13 +15,13 @@ extension Process {
     }
 
     /// Stops the program with SIGTERM, and kills it if it has not exited within ten seconds.
-    public func end() {
+    package func end() {
         if isRunning { terminate() }
         if waitForEnd(seconds: 10) == nil { crash() }
     }
 
     /// Kills the program with SIGKILL.
-    public func crash() {
+    package func crash() {
         kill(processIdentifier, SIGKILL)
         waitForEnd()
     }
@@ -33,7 +33,7 @@ extension Process {
     /// - Returns: the exit status as a shell reports it (137 after SIGKILL); nil if the program is still
     ///   running after `seconds`.
     @discardableResult
-    public func waitForEnd(seconds: Double = 60) -> Int32? {
+    package func waitForEnd(seconds: Double = 60) -> Int32? {
         let deadline = Date().addingTimeInterval(seconds)
         while true {
             if !isRunning {

@@ -1,23 +1,23 @@
 import Foundation
 
 /// A finished run of a program.
-public struct ProgramResult: Sendable {
-    public let status: Int32
-    public let output: Data
-    public let errors: Data
+package struct ProgramResult: Sendable {
+    package let status: Int32
+    package let output: Data
+    package let errors: Data
 
-    public var text: String { String(decoding: output, as: UTF8.self) }
-    public var errorText: String { String(decoding: errors, as: UTF8.self) }
+    package var text: String { String(decoding: output, as: UTF8.self) }
+    package var errorText: String { String(decoding: errors, as: UTF8.self) }
 }
 
 /// Runs programs for tests with a timeout, and captures stdout and stderr.
-public enum Program {
-    public struct TimeOut: Error, CustomStringConvertible {
-        public let description: String
+package enum Program {
+    package struct TimeOut: Error, CustomStringConvertible {
+        package let description: String
     }
 
     /// The path of one of this package's executables, which are built next to the test program.
-    public static func built(_ name: String) -> String {
+    package static func built(_ name: String) -> String {
         let tests = URL(fileURLWithPath: CommandLine.arguments[0]).resolvingSymlinksInPath()
         var directory = tests.deletingLastPathComponent()
         while directory.path != "/" {
@@ -29,7 +29,7 @@ public enum Program {
     }
 
     /// The path of an installed program, or nil.
-    public static func installed(_ name: String) -> String? {
+    package static func installed(_ name: String) -> String? {
         let directories = (ProcessInfo.processInfo.environment["PATH"] ?? "/usr/bin:/bin").split(
             separator: ":")
         return directories.map { "\($0)/\(name)" }.first { FileManager.default.isExecutableFile(atPath: $0) }
@@ -38,7 +38,7 @@ public enum Program {
     /// Runs a program to completion.
     /// - Parameter limit: the seconds after which the program is killed and the test fails.
     @discardableResult
-    public static func run(
+    package static func run(
         _ program: String, _ arguments: [String], environment: [String: String] = [:],
         limit: Double = 120
     ) throws -> ProgramResult {
@@ -66,11 +66,11 @@ public enum Program {
 }
 
 /// A temporary directory that is deleted when this object is released.
-public final class TemporaryDirectory: Sendable {
-    public let path: String
-    public var url: URL { URL(fileURLWithPath: path) }
+package final class TemporaryDirectory: Sendable {
+    package let path: String
+    package var url: URL { URL(fileURLWithPath: path) }
 
-    public init() throws {
+    package init() throws {
         TestLog.writesLinesAtOnce
         let base = ProcessInfo.processInfo.environment["TMPDIR"] ?? "/tmp"
         path = "\(base)/swift-ceph-mon-\(UUID().uuidString)"
@@ -83,7 +83,7 @@ public final class TemporaryDirectory: Sendable {
         try? FileManager.default.removeItem(atPath: path)
     }
 
-    public func file(_ name: String) throws -> FileHandle {
+    package func file(_ name: String) throws -> FileHandle {
         guard FileManager.default.createFile(atPath: "\(path)/\(name)", contents: nil) else {
             throw CocoaError(.fileWriteUnknown)
         }
@@ -91,31 +91,31 @@ public final class TemporaryDirectory: Sendable {
     }
 
     /// Copies a file or directory into this directory.
-    public func copy(of source: String, as name: String) throws -> String {
+    package func copy(of source: String, as name: String) throws -> String {
         try FileManager.default.copyItem(atPath: source, toPath: "\(path)/\(name)")
         return "\(path)/\(name)"
     }
 }
 
 /// The repository's fixtures.
-public enum Fixtures {
-    public static let directory = Repository.tests.appendingPathComponent("Fixtures").path
+package enum Fixtures {
+    package static let directory = Repository.tests.appendingPathComponent("Fixtures").path
 
-    public static func data(_ name: String) throws -> Data {
+    package static func data(_ name: String) throws -> Data {
         try Data(contentsOf: URL(fileURLWithPath: "\(directory)/\(name)"))
     }
 }
 
 /// A file's contents, and the `stat` fields that a read could change.
-public struct FileState: Equatable {
-    public let name: String
-    public let bytes: Data
+package struct FileState: Equatable {
+    package let name: String
+    package let bytes: Data
     let times: [Int]
     let mode: UInt32
     let links: UInt64
 
     /// The state of `path` and of every file and directory below it.
-    public static func all(below path: String) throws -> [FileState] {
+    package static func all(below path: String) throws -> [FileState] {
         let names = [""] + (FileManager.default.subpaths(atPath: path) ?? []).sorted()
         // Take the timestamps first, because reading the contents may change them.
         let stats = try names.map { name -> stat in

@@ -2,20 +2,20 @@ import Foundation
 
 /// The store of a real cluster's monitor and the monitor's recorded replies in that state, unpacked from
 /// `Fixtures/stores/NAME.tar.gz`.
-public struct RecordedCluster: Sendable {
+package struct RecordedCluster: Sendable {
     private let directory: TemporaryDirectory
     private let name: String
 
     /// The monitor's data directory.
-    public let store: String
+    package let store: String
     /// The recorded commands, as typed on the command line.
-    public let commands: [String]
+    package let commands: [String]
 
     /// The 16.2 cluster, unpacked once for all read-only tests.
-    public static let shared = Result { try RecordedCluster() }
+    package static let shared = Result { try RecordedCluster() }
 
     /// - Parameter name: `pacific-rich`, `reef-rich` or `tentacle-rich`.
-    public init(_ name: String = "pacific-rich") throws {
+    package init(_ name: String = "pacific-rich") throws {
         self.name = name
         directory = try TemporaryDirectory()
         let archive = "\(Fixtures.directory)/stores/\(name).tar.gz"
@@ -27,7 +27,7 @@ public struct RecordedCluster: Sendable {
     }
 
     /// The recorded output of `ceph COMMAND`, as JSON or plain text; nil if it was not recorded.
-    public func answer(_ command: String, asJSON: Bool) -> String? {
+    package func answer(_ command: String, asJSON: Bool) -> String? {
         let name = command.replacingOccurrences(of: " ", with: "-") + (asJSON ? ".json" : ".txt")
         let data = FileManager.default.contents(atPath: "\(directory.path)/\(self.name)/answers/\(name)")
         return data.map { String(decoding: $0, as: UTF8.self) }

@@ -1,10 +1,10 @@
 import Foundation
 
 /// Directories of the checkout that the tests were built from.
-public enum Repository {
+package enum Repository {
     /// The directory with `Package.swift`.
-    public static let root = tests.deletingLastPathComponent()
+    package static let root = tests.deletingLastPathComponent()
 
-    public static let tests = URL(filePath: #filePath)
+    package static let tests = URL(filePath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
 }

@@ -1,15 +1,15 @@
 import Foundation
 
 /// A tmpfs of a few megabytes, which is unmounted when this object is released.
-public final class SmallDisk: Sendable {
-    public static let canBeMade = (try? SmallDisk(megabytes: 1)) != nil
+package final class SmallDisk: Sendable {
+    package static let canBeMade = (try? SmallDisk(megabytes: 1)) != nil
 
     struct NotPermitted: Error {}
 
-    public let directory: TemporaryDirectory
-    public var path: String { directory.path }
+    package let directory: TemporaryDirectory
+    package var path: String { directory.path }
 
-    public init(megabytes: Int) throws {
+    package init(megabytes: Int) throws {
         directory = try TemporaryDirectory()
         let options = ["-t", "tmpfs", "-o", "size=\(megabytes)m", "none", directory.path]
         guard try Program.run("mount", options).status == 0 else { throw NotPermitted() }
@@ -24,7 +24,7 @@ public final class SmallDisk: Sendable {
     }
 
     /// Fills the disk until at most `free` bytes remain.
-    public func fill(leaving free: Int) throws {
+    package func fill(leaving free: Int) throws {
         var status = statvfs()
         statvfs(path, &status)
         let count = Int(status.f_bavail) * Int(status.f_frsize) - free

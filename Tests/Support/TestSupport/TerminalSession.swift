@@ -1,29 +1,29 @@
 import Foundation
 
 /// Runs a command in a session with a controlling terminal, at which an operator has typed an answer.
-public struct TerminalSession: CustomStringConvertible, Sendable {
-    public enum Stream: CaseIterable, Sendable { case terminal, pipe, closed }
+package struct TerminalSession: CustomStringConvertible, Sendable {
+    package enum Stream: CaseIterable, Sendable { case terminal, pipe, closed }
 
-    public let input: Stream
-    public let output: Stream
-    public let errors: Stream
+    package let input: Stream
+    package let output: Stream
+    package let errors: Stream
 
-    public init(input: Stream, output: Stream, errors: Stream) {
+    package init(input: Stream, output: Stream, errors: Stream) {
         (self.input, self.output, self.errors) = (input, output, errors)
     }
 
     /// Every combination of the three streams.
-    public static let all = Stream.allCases.flatMap { input in
+    package static let all = Stream.allCases.flatMap { input in
         Stream.allCases.flatMap { output in
             Stream.allCases.map { Self(input: input, output: output, errors: $0) }
         }
     }
 
-    public var description: String { "stdin \(input), stdout \(output), stderr \(errors)" }
+    package var description: String { "stdin \(input), stdout \(output), stderr \(errors)" }
 
     /// - Parameter command: words for `sh`.
     /// - Returns: everything that reached the terminal or a pipe.
-    public func run(_ command: String, typing answer: String) throws -> String {
+    package func run(_ command: String, typing answer: String) throws -> String {
         func redirection(_ stream: Stream, _ number: Int) -> String {
             [.terminal: "\(number)>&3", .pipe: "\(number)>&4", .closed: "\(number)>&-"][stream] ?? ""
         }

@@ -2,20 +2,20 @@ import Foundation
 import Testing
 
 /// The extent of a test run, from `TEST_TIER`. Each tier includes the lower ones.
-public enum Tier: Comparable, CaseIterable, Sendable {
+package enum Tier: Comparable, CaseIterable, Sendable {
     /// Needs no Ceph, and leaves out the tests with many inputs.
     case quick
     case ceph
     /// The long variant of every test.
     case all
 
-    public static let current = setting("TEST_TIER") { name in allCases.first { "\($0)" == name } } ?? .quick
+    package static let current = setting("TEST_TIER") { name in allCases.first { "\($0)" == name } } ?? .quick
     /// The first seed of the tests that can vary it, from `TEST_SEED`.
-    public static let seed = setting("TEST_SEED") { UInt64($0) } ?? 1
+    package static let seed = setting("TEST_SEED") { UInt64($0) } ?? 1
     private static let scale = setting("TEST_SCALE") { Double($0) } ?? 1
 
     /// A number of rounds, inputs or seconds. In the tier `all` it is `long` times `TEST_SCALE`, but at least `usual`.
-    public static func count<Count: BinaryInteger>(_ usual: Count, long: Count) -> Count {
+    package static func count<Count: BinaryInteger>(_ usual: Count, long: Count) -> Count {
         current == .all ? max(usual, Count(Double(long) * scale)) : usual
     }
 
@@ -28,7 +28,7 @@ public enum Tier: Comparable, CaseIterable, Sendable {
 
 extension Trait where Self == ConditionTrait {
     /// Skips a test in the lower tiers.
-    public static func tier(_ lowest: Tier) -> Self {
+    package static func tier(_ lowest: Tier) -> Self {
         .enabled(if: Tier.current >= lowest, Comment(rawValue: "runs in the tier \(lowest)"))
     }
 }

@@ -1,18 +1,18 @@
 import Foundation
 
 /// A timeout that stretches under CPU pressure, because the awaited processes then run more slowly.
-public struct Timeout {
+package struct Timeout {
     private var left: Double
     private var last = Date()
     private var waited = Self.secondsWaited()
 
     /// - Parameter limit: the timeout in seconds on an idle host. Under the heaviest load it is four times as
     ///   long.
-    public init(_ limit: Double) { left = limit }
+    package init(_ limit: Double) { left = limit }
 
     /// Whether the timeout has expired; call this in each polling round. A round counts for at most half a
     /// second, because this process may be delayed too.
-    public mutating func isOver() -> Bool {
+    package mutating func isOver() -> Bool {
         let (now, waitedNow) = (Date(), Self.secondsWaited())
         let passed = now.timeIntervalSince(last)
         if passed > 0 {
@@ -33,7 +33,7 @@ public struct Timeout {
 
 /// Polls until a condition holds.
 /// - Throws: an error that names the expectation, after a ``Timeout``.
-public func waitUntil(
+package func waitUntil(
     _ expectation: @autoclosure () throws -> String, seconds: Double = 60, every pause: Double = 0.1,
     _ holds: () throws -> Bool
 ) throws {
@@ -47,7 +47,7 @@ public func waitUntil(
 }
 
 /// Like ``waitUntil(_:seconds:every:_:)``, without blocking a thread.
-public func eventually(
+package func eventually(
     _ expectation: @autoclosure () -> String, seconds: Double = 60, every pause: Double = 0.005,
     isolation: isolated (any Actor)? = #isolation, _ holds: () async throws -> Bool
 ) async throws {

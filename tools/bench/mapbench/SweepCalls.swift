@@ -133,5 +133,5 @@ struct SweepCalls {
 }
 
 extension CommandValue: ExpressibleByStringLiteral {
-    public init(stringLiteral value: String) { self = .string(value) }
+    package init(stringLiteral value: String) { self = .string(value) }
 }

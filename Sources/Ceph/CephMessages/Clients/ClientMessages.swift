@@ -1,6 +1,6 @@
 /// The messages that all clients, including daemons, exchange with a monitor.
-public enum ClientMessages {
-    public static let all: [any CephMessage.Type] = [
+package enum ClientMessages {
+    package static let all: [any CephMessage.Type] = [
         MAuth.self, MAuthReply.self, MConfig.self, MGetConfig.self, MKVData.self, MLog.self, MLogAck.self,
         MMonCommand.self, MMonCommandAck.self, MMonGetMap.self, MMonGetOSDMap.self, MMonGetVersion.self,
         MMonGetVersionReply.self, MMonMap.self, MMonSubscribe.self, MMonSubscribeAck.self, MPing.self,

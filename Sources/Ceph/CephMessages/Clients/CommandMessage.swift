@@ -2,7 +2,7 @@ import CephEncoding
 import NIOCore
 
 /// The fields shared by ``MCommand`` and ``MMgrCommand``.
-public protocol CommandMessage: CephMessage, CustomStringConvertible {
+package protocol CommandMessage: CephMessage, CustomStringConvertible {
     /// The message's name in Ceph's logs.
     static var name: String { get }
 
@@ -14,11 +14,11 @@ public protocol CommandMessage: CephMessage, CustomStringConvertible {
 }
 
 extension CommandMessage {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         self.init(fsid: try decoder.decode("fsid"), command: try decoder.decode("cmd"), data: ByteBuffer())
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(fsid)
         encoder.encode(command)
         return Self.current
@@ -28,11 +28,11 @@ extension CommandMessage {
         "\(Self.name)(tid \(tid): \(command.joined(separator: " ")))"
     }
 
-    public var description: String { described(tid: 0, source: .unknown) }
+    package var description: String { described(tid: 0, source: .unknown) }
 }
 
 /// The fields shared by ``MCommandReply`` and ``MMgrCommandReply``.
-public protocol CommandReplyMessage: CephMessage, CustomStringConvertible {
+package protocol CommandReplyMessage: CephMessage, CustomStringConvertible {
     /// The message's name in Ceph's logs.
     static var name: String { get }
 
@@ -44,12 +44,12 @@ public protocol CommandReplyMessage: CephMessage, CustomStringConvertible {
 }
 
 extension CommandReplyMessage {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         self.init(
             result: try decoder.decode("r"), resultString: try decoder.decode("rs"), data: ByteBuffer())
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.integer(result)
         encoder.encode(resultString)
         return Self.current
@@ -59,5 +59,5 @@ extension CommandReplyMessage {
         "\(Self.name)(tid \(tid): \(result) \(resultString))"
     }
 
-    public var description: String { described(tid: 0, source: .unknown) }
+    package var description: String { described(tid: 0, source: .unknown) }
 }

@@ -2,19 +2,19 @@ import CephEncoding
 import NIOCore
 
 /// The reply to ``MAuth`` (src/messages/MAuthReply.h).
-public struct MAuthReply: CephMessage, Equatable {
-    public static let type = MessageType.authReply
-    public static let access = MessageAccess.nobody
+package struct MAuthReply: CephMessage, Equatable {
+    package static let type = MessageType.authReply
+    package static let access = MessageAccess.nobody
 
-    public var protocolNumber: UInt32
+    package var protocolNumber: UInt32
     /// 0, or a negative error number.
-    public var result: Int32
+    package var result: Int32
     /// The global id assigned to the client.
-    public var globalID: UInt64
-    public var resultPayload: ByteBuffer
-    public var resultMessage: String
+    package var globalID: UInt64
+    package var resultPayload: ByteBuffer
+    package var resultMessage: String
 
-    public init(
+    package init(
         protocolNumber: UInt32 = 0, result: Int32 = 0, globalID: UInt64 = 0,
         resultPayload: ByteBuffer = ByteBuffer(), resultMessage: String = ""
     ) {
@@ -27,7 +27,7 @@ public struct MAuthReply: CephMessage, Equatable {
 }
 
 extension MAuthReply {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         protocolNumber = try decoder.decode("protocol")
         result = try decoder.decode("result")
         globalID = try decoder.decode("global_id")
@@ -35,7 +35,7 @@ extension MAuthReply {
         resultMessage = try decoder.decode("result_msg")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.integer(protocolNumber)
         encoder.integer(result)
         encoder.integer(globalID)
@@ -46,7 +46,7 @@ extension MAuthReply {
 }
 
 extension MAuthReply: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         let message = resultMessage.isEmpty ? "" : ": \(resultMessage)"
         return "auth_reply(proto \(protocolNumber) \(result) \(ErrorText.text(of: result))\(message))"
     }

@@ -2,18 +2,18 @@ import CephEncoding
 import NIOCore
 
 /// A command for one daemon (src/messages/MCommand.h).
-public struct MCommand: CommandMessage, EnvelopeDescribed, Equatable {
-    public static let name = "command"
-    public static let type = MessageType.command
-    public static let access = MessageAccess.anyone(further: "`mon` `rwx`, or the command by name")
+package struct MCommand: CommandMessage, EnvelopeDescribed, Equatable {
+    package static let name = "command"
+    package static let type = MessageType.command
+    package static let access = MessageAccess.anyone(further: "`mon` `rwx`, or the command by name")
 
-    public var fsid: CephUUID
+    package var fsid: CephUUID
     /// The command, as JSON.
-    public var command: [String]
+    package var command: [String]
     /// The command's input data.
-    public var data: ByteBuffer
+    package var data: ByteBuffer
 
-    public init(
+    package init(
         fsid: CephUUID = .zero, command: [String] = [], data: ByteBuffer = ByteBuffer()
     ) {
         self.fsid = fsid

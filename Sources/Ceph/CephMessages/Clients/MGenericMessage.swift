@@ -1,23 +1,23 @@
 import CephEncoding
 
 /// A message without a payload, used for the obsolete `CEPH_MSG_SHUTDOWN` (src/messages/MGenericMessage.h).
-public struct MGenericMessage: CephMessage, Equatable {
-    public static let type = MessageType.shutdown
-    public static let access = MessageAccess.nobody
+package struct MGenericMessage: CephMessage, Equatable {
+    package static let type = MessageType.shutdown
+    package static let access = MessageAccess.nobody
 
-    public init() {}
+    package init() {}
 }
 
 extension MGenericMessage {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         self.init()
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         return Self.current
     }
 }
 
 extension MGenericMessage: CustomStringConvertible {
-    public var description: String { "generic1 magic: 0" }
+    package var description: String { "generic1 magic: 0" }
 }

@@ -2,15 +2,15 @@ import CephCluster
 import CephEncoding
 
 /// Requests the configuration options that apply to the named entity (src/messages/MGetConfig.h).
-public struct MGetConfig: CephMessage, Equatable {
-    public static let type = MessageType.getConfig
-    public static let access = MessageAccess.anyone()
+package struct MGetConfig: CephMessage, Equatable {
+    package static let type = MessageType.getConfig
+    package static let access = MessageAccess.anyone()
 
-    public var name: AuthEntityName
-    public var host: String
-    public var deviceClass: String
+    package var name: AuthEntityName
+    package var host: String
+    package var deviceClass: String
 
-    public init(
+    package init(
         name: AuthEntityName = AuthEntityName(), host: String = "", deviceClass: String = ""
     ) {
         self.name = name
@@ -20,13 +20,13 @@ public struct MGetConfig: CephMessage, Equatable {
 }
 
 extension MGetConfig {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         name = try decoder.decode("name")
         host = try decoder.decode("host")
         deviceClass = try decoder.decode("device_class")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(name)
         encoder.encode(host)
         encoder.encode(deviceClass)
@@ -35,7 +35,7 @@ extension MGetConfig {
 }
 
 extension MGetConfig: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         let device = deviceClass.isEmpty ? "" : " device_class \(deviceClass)"
         return "get_config(\(name)@\(host)\(device))"
     }

@@ -1,16 +1,16 @@
 import CephEncoding
 
 /// Requests the usage statistics of pools (src/messages/MGetPoolStats.h).
-public struct MGetPoolStats: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.getPoolStats
-    public static let access = MessageAccess.anyone("pg", .read)
+package struct MGetPoolStats: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.getPoolStats
+    package static let access = MessageAccess.anyone("pg", .read)
 
-    public var paxos: PaxosServiceHeader
-    public var fsid: CephUUID
+    package var paxos: PaxosServiceHeader
+    package var fsid: CephUUID
     /// The names of the pools.
-    public var pools: [String]
+    package var pools: [String]
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), fsid: CephUUID = .zero, pools: [String] = []
     ) {
         self.paxos = paxos
@@ -20,13 +20,13 @@ public struct MGetPoolStats: PaxosServiceMessage, Equatable {
 }
 
 extension MGetPoolStats {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         fsid = try decoder.decode("fsid")
         pools = try decoder.decode("pools")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.encode(fsid)
         encoder.encode(pools)
@@ -39,5 +39,5 @@ extension MGetPoolStats: EnvelopeDescribed {
         "getpoolstats(\(tid) \(pools.streamText) v\(paxos.version))"
     }
 
-    public var description: String { described(tid: 0, source: .unknown) }
+    package var description: String { described(tid: 0, source: .unknown) }
 }

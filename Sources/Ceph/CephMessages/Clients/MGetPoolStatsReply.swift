@@ -2,19 +2,19 @@ import CephEncoding
 import CephPlacement
 
 /// The reply to ``MGetPoolStats`` (src/messages/MGetPoolStatsReply.h).
-public struct MGetPoolStatsReply: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.getPoolStatsReply
-    public static let headVersion: UInt16 = 2
-    public static let compatVersion: UInt16 = 1
-    public static let access = MessageAccess.nobody
+package struct MGetPoolStatsReply: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.getPoolStatsReply
+    package static let headVersion: UInt16 = 2
+    package static let compatVersion: UInt16 = 1
+    package static let access = MessageAccess.nobody
 
-    public var paxos: PaxosServiceHeader
-    public var fsid: CephUUID
-    public var poolStats: CephMap<String, PoolStat>
+    package var paxos: PaxosServiceHeader
+    package var fsid: CephUUID
+    package var poolStats: CephMap<String, PoolStat>
     /// Whether the OSDs track usage per pool.
-    public var isPerPool: Bool
+    package var isPerPool: Bool
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), fsid: CephUUID = .zero,
         poolStats: CephMap<String, PoolStat> = [:], isPerPool: Bool = false
     ) {
@@ -26,14 +26,14 @@ public struct MGetPoolStatsReply: PaxosServiceMessage, Equatable {
 }
 
 extension MGetPoolStatsReply {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         fsid = try decoder.decode("fsid")
         poolStats = try decoder.decode("pool_stats")
         isPerPool = version >= 2 ? try decoder.decode("per_pool") : false
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.encode(fsid)
         encoder.encode(poolStats)
@@ -47,5 +47,5 @@ extension MGetPoolStatsReply: EnvelopeDescribed {
         "getpoolstatsreply(\(tid) v\(paxos.version))"
     }
 
-    public var description: String { described(tid: 0, source: .unknown) }
+    package var description: String { described(tid: 0, source: .unknown) }
 }

@@ -3,18 +3,18 @@ import NIOCore
 
 /// Keys under a prefix of the config-key store, for a manager that subscribed to them
 /// (src/messages/MKVData.h).
-public struct MKVData: CephMessage, Equatable {
-    public static let type = MessageType.kvData
-    public static let access = MessageAccess.nobody
+package struct MKVData: CephMessage, Equatable {
+    package static let type = MessageType.kvData
+    package static let access = MessageAccess.nobody
 
-    public var version: UInt64
-    public var prefix: String
+    package var version: UInt64
+    package var prefix: String
     /// Whether ``values`` holds only the changes, rather than all keys under the prefix.
-    public var isIncremental: Bool
+    package var isIncremental: Bool
     /// The values by key; nil for a key that was removed.
-    public var values: CephMap<String, ByteBuffer?>
+    package var values: CephMap<String, ByteBuffer?>
 
-    public init(
+    package init(
         version: UInt64 = 0, prefix: String = "", isIncremental: Bool = false,
         values: CephMap<String, ByteBuffer?> = [:]
     ) {
@@ -26,14 +26,14 @@ public struct MKVData: CephMessage, Equatable {
 }
 
 extension MKVData {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         self.version = try decoder.decode("version")
         prefix = try decoder.decode("prefix")
         isIncremental = try decoder.decode("incremental")
         values = try decoder.decode("data")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.integer(version)
         encoder.encode(prefix)
         encoder.encode(isIncremental)
@@ -43,7 +43,7 @@ extension MKVData {
 }
 
 extension MKVData: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         "kv_data(v\(version) prefix \(prefix), \(isIncremental ? "incremental" : "full"), \(values.count) keys)"
     }
 }

@@ -1,16 +1,16 @@
 import CephEncoding
 
 /// Acknowledges that the entries of an ``MLog`` are stored (src/messages/MLogAck.h).
-public struct MLogAck: CephMessage, Equatable {
-    public static let type = MessageType.logAck
-    public static let access = MessageAccess.members
+package struct MLogAck: CephMessage, Equatable {
+    package static let type = MessageType.logAck
+    package static let access = MessageAccess.members
 
-    public var fsid: CephUUID
+    package var fsid: CephUUID
     /// The sequence number of the last stored entry.
-    public var last: UInt64
-    public var channel: String
+    package var last: UInt64
+    package var channel: String
 
-    public init(
+    package init(
         fsid: CephUUID = .zero, last: UInt64 = 0, channel: String = ""
     ) {
         self.fsid = fsid
@@ -20,13 +20,13 @@ public struct MLogAck: CephMessage, Equatable {
 }
 
 extension MLogAck {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         fsid = try decoder.decode("fsid")
         last = try decoder.decode("last")
         channel = decoder.remaining > 0 ? try decoder.decode("channel") : ""
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(fsid)
         encoder.integer(last)
         encoder.encode(channel)
@@ -35,5 +35,5 @@ extension MLogAck {
 }
 
 extension MLogAck: CustomStringConvertible {
-    public var description: String { "log(last \(last))" }
+    package var description: String { "log(last \(last))" }
 }

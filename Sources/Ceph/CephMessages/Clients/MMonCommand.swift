@@ -2,18 +2,18 @@ import CephEncoding
 import NIOCore
 
 /// A command for the monitors (src/messages/MMonCommand.h).
-public struct MMonCommand: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.monCommand
-    public static let access = MessageAccess.anyone(further: "what the command needs")
+package struct MMonCommand: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.monCommand
+    package static let access = MessageAccess.anyone(further: "what the command needs")
 
-    public var paxos: PaxosServiceHeader
-    public var fsid: CephUUID
+    package var paxos: PaxosServiceHeader
+    package var fsid: CephUUID
     /// The command as JSON, usually in one string. Several strings are concatenated.
-    public var command: [String]
+    package var command: [String]
     /// The command's input data, such as a map, a keyring or a key's value.
-    public var data: ByteBuffer
+    package var data: ByteBuffer
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), fsid: CephUUID = .zero, command: [String] = [],
         data: ByteBuffer = ByteBuffer()
     ) {
@@ -25,14 +25,14 @@ public struct MMonCommand: PaxosServiceMessage, Equatable {
 }
 
 extension MMonCommand {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         fsid = try decoder.decode("fsid")
         command = try decoder.decode("cmd")
         data = ByteBuffer()
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.encode(fsid)
         encoder.encode(command)
@@ -42,7 +42,7 @@ extension MMonCommand {
 
 extension MMonCommand: CustomStringConvertible {
     /// A summary for logs. It omits the values of options and config keys, which may be secrets.
-    public var description: String {
+    package var description: String {
         let words = CommandText.redacted(command) ?? command.joined(separator: " ")
         return "mon_command(\(words) v \(paxos.version))"
     }

@@ -2,21 +2,21 @@ import CephEncoding
 import NIOCore
 
 /// The reply to ``MMonCommand`` (src/messages/MMonCommandAck.h).
-public struct MMonCommandAck: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.monCommandAck
-    public static let access = MessageAccess.nobody
+package struct MMonCommandAck: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.monCommandAck
+    package static let access = MessageAccess.nobody
 
-    public var paxos: PaxosServiceHeader
+    package var paxos: PaxosServiceHeader
     /// 0, or a negative error number.
-    public var result: Int32
+    package var result: Int32
     /// The status or error message for the user.
-    public var resultString: String
+    package var resultString: String
     /// The command that this message replies to.
-    public var command: [String]
+    package var command: [String]
     /// The command's output.
-    public var data: ByteBuffer
+    package var data: ByteBuffer
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), result: Int32 = 0, resultString: String = "",
         command: [String] = [], data: ByteBuffer = ByteBuffer()
     ) {
@@ -29,7 +29,7 @@ public struct MMonCommandAck: PaxosServiceMessage, Equatable {
 }
 
 extension MMonCommandAck {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         result = try decoder.decode("r")
         resultString = try decoder.decode("rs")
@@ -37,7 +37,7 @@ extension MMonCommandAck {
         data = ByteBuffer()
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.integer(result)
         encoder.encode(resultString)
@@ -48,7 +48,7 @@ extension MMonCommandAck {
 
 extension MMonCommandAck: CustomStringConvertible {
     /// A summary for logs. It omits the values of options and config keys, which may be secrets.
-    public var description: String {
+    package var description: String {
         let words = CommandText.redacted(command) ?? command.streamText
         return "mon_command_ack(\(words)=\(result) \(resultString) v\(paxos.version))"
     }

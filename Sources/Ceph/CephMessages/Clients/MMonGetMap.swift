@@ -1,23 +1,23 @@
 import CephEncoding
 
 /// Requests the monmap (src/messages/MMonGetMap.h).
-public struct MMonGetMap: CephMessage, Equatable {
-    public static let type = MessageType.monGetMap
-    public static let access = MessageAccess.anyone()
+package struct MMonGetMap: CephMessage, Equatable {
+    package static let type = MessageType.monGetMap
+    package static let access = MessageAccess.anyone()
 
-    public init() {}
+    package init() {}
 }
 
 extension MMonGetMap {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         self.init()
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         return Self.current
     }
 }
 
 extension MMonGetMap: CustomStringConvertible {
-    public var description: String { "mon_getmap magic: 0" }
+    package var description: String { "mon_getmap magic: 0" }
 }

@@ -1,19 +1,19 @@
 import CephEncoding
 
 /// Requests osdmaps that the sender lacks (src/messages/MMonGetOSDMap.h).
-public struct MMonGetOSDMap: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.monGetOSDMap
-    public static let access = MessageAccess.anyone("osd", .read)
+package struct MMonGetOSDMap: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.monGetOSDMap
+    package static let access = MessageAccess.anyone("osd", .read)
 
-    public var paxos: PaxosServiceHeader
+    package var paxos: PaxosServiceHeader
     /// The first and last epochs of the full maps requested; 0 for none.
-    public var fullFirst: UInt32
-    public var fullLast: UInt32
+    package var fullFirst: UInt32
+    package var fullLast: UInt32
     /// The first and last epochs of the incrementals requested; 0 for none.
-    public var incrementalFirst: UInt32
-    public var incrementalLast: UInt32
+    package var incrementalFirst: UInt32
+    package var incrementalLast: UInt32
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), fullFirst: UInt32 = 0, fullLast: UInt32 = 0,
         incrementalFirst: UInt32 = 0, incrementalLast: UInt32 = 0
     ) {
@@ -26,7 +26,7 @@ public struct MMonGetOSDMap: PaxosServiceMessage, Equatable {
 }
 
 extension MMonGetOSDMap {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         fullFirst = try decoder.decode("full_first")
         fullLast = try decoder.decode("full_last")
@@ -34,7 +34,7 @@ extension MMonGetOSDMap {
         incrementalLast = try decoder.decode("inc_last")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.integer(fullFirst)
         encoder.integer(fullLast)
@@ -45,7 +45,7 @@ extension MMonGetOSDMap {
 }
 
 extension MMonGetOSDMap: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         var text = "mon_get_osdmap("
         if fullFirst != 0 && fullLast != 0 { text += "full \(fullFirst)-\(fullLast)" }
         if incrementalFirst != 0 && incrementalLast != 0 {

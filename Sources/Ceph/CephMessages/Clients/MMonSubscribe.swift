@@ -1,34 +1,34 @@
 import CephEncoding
 
 /// Subscribes the sender to updates of maps (src/messages/MMonSubscribe.h).
-public struct MMonSubscribe: CephMessage, Equatable {
-    public static let type = MessageType.monSubscribe
-    public static let headVersion: UInt16 = 3
-    public static let compatVersion: UInt16 = 1
-    public static let access = MessageAccess.anyone(further: "what each subscription needs")
+package struct MMonSubscribe: CephMessage, Equatable {
+    package static let type = MessageType.monSubscribe
+    package static let headVersion: UInt16 = 3
+    package static let compatVersion: UInt16 = 1
+    package static let access = MessageAccess.anyone(further: "what each subscription needs")
 
     /// `struct ceph_mon_subscribe_item`
-    public struct Item: Hashable, Sendable {
+    package struct Item: Hashable, Sendable {
         /// The first version that the subscriber wants.
-        public var start: UInt64
+        package var start: UInt64
         /// Subscription flags. `CEPH_SUBSCRIBE_ONETIME` ends the subscription after one update.
-        public var flags: UInt8
+        package var flags: UInt8
 
-        public static let oneTime: UInt8 = 1
+        package static let oneTime: UInt8 = 1
 
-        public init(start: UInt64 = 0, flags: UInt8 = 0) {
+        package init(start: UInt64 = 0, flags: UInt8 = 0) {
             self.start = start
             self.flags = flags
         }
 
-        public var isOneTime: Bool { flags & Self.oneTime != 0 }
+        package var isOneTime: Bool { flags & Self.oneTime != 0 }
     }
 
     /// The subscriptions by name: `osdmap`, `monmap`, `mgrmap`, …
-    public var what: CephMap<String, Item>
-    public var hostname: String
+    package var what: CephMap<String, Item>
+    package var hostname: String
 
-    public init(
+    package init(
         what: CephMap<String, Item> = [:], hostname: String = ""
     ) {
         self.what = what
@@ -37,7 +37,7 @@ public struct MMonSubscribe: CephMessage, Equatable {
 }
 
 extension MMonSubscribe {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         // The oldest encoding was sent as version 0 as well as 1.
         if version < 2 {
             what = try decoder.decode("what", as: CephMap<String, OldItem>.self).mapValues(\.item)
@@ -47,7 +47,7 @@ extension MMonSubscribe {
         hostname = version >= 3 ? try decoder.decode("hostname") : ""
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         guard encoder.features.contains(.subscribe2) else {
             encoder.encode(what.mapValues(OldItem.init))
             return MessageVersion(version: 0, compatible: 1)
@@ -59,23 +59,23 @@ extension MMonSubscribe {
 }
 
 extension MMonSubscribe: CustomStringConvertible {
-    public var description: String { "mon_subscribe(\(what.streamText))" }
+    package var description: String { "mon_subscribe(\(what.streamText))" }
 }
 
 extension MMonSubscribe.Item: CephCodable {
-    public init(from decoder: inout CephDecoder) throws {
+    package init(from decoder: inout CephDecoder) throws {
         start = try decoder.decode("start")
         flags = try decoder.decode("flags")
     }
 
-    public func encode(into encoder: inout CephEncoder) {
+    package func encode(into encoder: inout CephEncoder) {
         encoder.integer(start)
         encoder.integer(flags)
     }
 }
 
 extension MMonSubscribe.Item: CustomStringConvertible {
-    public var description: String { "\(start)\(isOneTime ? "" : "+")" }
+    package var description: String { "\(start)\(isOneTime ? "" : "+")" }
 }
 
 /// `struct ceph_mon_subscribe_item_old`, which gives the version that the sender has instead of the first

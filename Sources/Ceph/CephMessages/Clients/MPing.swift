@@ -2,14 +2,14 @@ import CephEncoding
 
 /// A liveness check. A monitor replies to any peer, authenticated or not, with the same message type
 /// (src/messages/MPing.h).
-public struct MPing: CephMessage, Equatable {
-    public static let type = MessageType.ping
-    public static let access = MessageAccess.anyPeer
+package struct MPing: CephMessage, Equatable {
+    package static let type = MessageType.ping
+    package static let access = MessageAccess.anyPeer
 
     /// In a monitor's reply, its health and `mon_status` as JSON.
-    public var status: String?
+    package var status: String?
 
-    public init(
+    package init(
         status: String? = nil
     ) {
         self.status = status
@@ -17,11 +17,11 @@ public struct MPing: CephMessage, Equatable {
 }
 
 extension MPing {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         status = decoder.remaining > 0 ? try decoder.decode("payload", as: String.self) : nil
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         guard let status else { return Self.current }
         encoder.encode(status)
         // Ceph sets the reply's payload directly, which leaves the compat version at 0.
@@ -30,5 +30,5 @@ extension MPing {
 }
 
 extension MPing: CustomStringConvertible {
-    public var description: String { "ping magic: 0" }
+    package var description: String { "ping magic: 0" }
 }

@@ -1,15 +1,15 @@
 import CephEncoding
 
 /// A librados request to create or remove a pool or a snapshot (src/messages/MPoolOp.h).
-public struct MPoolOp: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.poolOp
-    public static let headVersion: UInt16 = 4
-    public static let compatVersion: UInt16 = 2
-    public static let access = MessageAccess.anyone(
+package struct MPoolOp: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.poolOp
+    package static let headVersion: UInt16 = 4
+    package static let compatVersion: UInt16 = 2
+    package static let access = MessageAccess.anyone(
         further: "`osd` `w`, or the command `osd pool op unmanaged-snap`")
 
     /// `POOL_OP_…` (src/include/rados.h).
-    public enum Op: UInt32, CustomStringConvertible, Sendable {
+    package enum Op: UInt32, CustomStringConvertible, Sendable {
         case create = 0x01
         case delete = 0x02
         case authUIDChange = 0x03
@@ -18,7 +18,7 @@ public struct MPoolOp: PaxosServiceMessage, Equatable {
         case createUnmanagedSnap = 0x21
         case deleteUnmanagedSnap = 0x22
 
-        public var description: String {
+        package var description: String {
             switch self {
             case .create: "create"
             case .delete: "delete"
@@ -31,17 +31,17 @@ public struct MPoolOp: PaxosServiceMessage, Equatable {
         }
     }
 
-    public var paxos: PaxosServiceHeader
-    public var fsid: CephUUID
-    public var pool: UInt32
+    package var paxos: PaxosServiceHeader
+    package var fsid: CephUUID
+    package var pool: UInt32
     /// The `POOL_OP_…` code (see ``Op``), kept as a number so that the monitor can reply to unknown codes.
-    public var op: UInt32
-    public var snapID: UInt64
-    public var name: String
+    package var op: UInt32
+    package var snapID: UInt64
+    package var name: String
     /// The CRUSH rule of a new pool; -1 for the default rule.
-    public var crushRule: Int16
+    package var crushRule: Int16
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), fsid: CephUUID = .zero, pool: UInt32 = 0,
         op: UInt32 = 0, snapID: UInt64 = 0, name: String = "", crushRule: Int16 = -1
     ) {
@@ -56,7 +56,7 @@ public struct MPoolOp: PaxosServiceMessage, Equatable {
 }
 
 extension MPoolOp {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         fsid = try decoder.decode("fsid")
         pool = try decoder.decode("pool")
@@ -69,7 +69,7 @@ extension MPoolOp {
         crushRule = try MPoolOp.crushRule(version: version, from: &decoder)
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.encode(fsid)
         encoder.integer(pool)
@@ -89,7 +89,7 @@ extension MPoolOp: EnvelopeDescribed {
         return "pool_op(\(operation) pool \(pool) tid \(tid) name \(name) v\(paxos.version))"
     }
 
-    public var description: String { described(tid: 0, source: .unknown) }
+    package var description: String { described(tid: 0, source: .unknown) }
 }
 
 extension MPoolOp {

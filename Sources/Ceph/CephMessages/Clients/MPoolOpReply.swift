@@ -2,20 +2,20 @@ import CephEncoding
 import NIOCore
 
 /// The reply to ``MPoolOp`` (src/messages/MPoolOpReply.h).
-public struct MPoolOpReply: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.poolOpReply
-    public static let access = MessageAccess.nobody
+package struct MPoolOpReply: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.poolOpReply
+    package static let access = MessageAccess.nobody
 
-    public var paxos: PaxosServiceHeader
-    public var fsid: CephUUID
+    package var paxos: PaxosServiceHeader
+    package var fsid: CephUUID
     /// 0, or a negative error number (as 32 bits).
-    public var replyCode: UInt32
+    package var replyCode: UInt32
     /// The osdmap epoch that contains the change.
-    public var epoch: UInt32
+    package var epoch: UInt32
     /// The encoded snapshot id, if the operation created one.
-    public var response: ByteBuffer?
+    package var response: ByteBuffer?
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), fsid: CephUUID = .zero, replyCode: UInt32 = 0,
         epoch: UInt32 = 0, response: ByteBuffer? = nil
     ) {
@@ -28,7 +28,7 @@ public struct MPoolOpReply: PaxosServiceMessage, Equatable {
 }
 
 extension MPoolOpReply {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         fsid = try decoder.decode("fsid")
         replyCode = try decoder.decode("replyCode")
@@ -36,7 +36,7 @@ extension MPoolOpReply {
         response = try decoder.decode("response_data")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.encode(fsid)
         encoder.integer(replyCode)
@@ -52,5 +52,5 @@ extension MPoolOpReply: EnvelopeDescribed {
         return "pool_op_reply(tid \(tid) \(ErrorText.text(of: code)) v\(paxos.version))"
     }
 
-    public var description: String { described(tid: 0, source: .unknown) }
+    package var description: String { described(tid: 0, source: .unknown) }
 }

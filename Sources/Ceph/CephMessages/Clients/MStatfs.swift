@@ -1,18 +1,18 @@
 import CephEncoding
 
 /// Requests the capacity and usage of the cluster or of one pool (src/messages/MStatfs.h).
-public struct MStatfs: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.statfs
-    public static let headVersion: UInt16 = 2
-    public static let compatVersion: UInt16 = 1
-    public static let access = MessageAccess.anyone("pg", .read)
+package struct MStatfs: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.statfs
+    package static let headVersion: UInt16 = 2
+    package static let compatVersion: UInt16 = 1
+    package static let access = MessageAccess.anyone("pg", .read)
 
-    public var paxos: PaxosServiceHeader
-    public var fsid: CephUUID
+    package var paxos: PaxosServiceHeader
+    package var fsid: CephUUID
     /// The pool to report on; nil for the entire cluster.
-    public var dataPool: Int64?
+    package var dataPool: Int64?
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), fsid: CephUUID = .zero, dataPool: Int64? = nil
     ) {
         self.paxos = paxos
@@ -22,13 +22,13 @@ public struct MStatfs: PaxosServiceMessage, Equatable {
 }
 
 extension MStatfs {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         fsid = try decoder.decode("fsid")
         dataPool = version >= 2 ? try decoder.decode("data_pool") : nil
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.encode(fsid)
         encoder.encode(dataPool)
@@ -41,5 +41,5 @@ extension MStatfs: EnvelopeDescribed {
         "statfs(\(tid) pool \(dataPool ?? -1) v\(paxos.version))"
     }
 
-    public var description: String { described(tid: 0, source: .unknown) }
+    package var description: String { described(tid: 0, source: .unknown) }
 }

@@ -1,22 +1,22 @@
 import CephEncoding
 
 /// The reply to ``MStatfs`` (src/messages/MStatfsReply.h).
-public struct MStatfsReply: CephMessage, Equatable {
-    public static let type = MessageType.statfsReply
-    public static let access = MessageAccess.nobody
+package struct MStatfsReply: CephMessage, Equatable {
+    package static let type = MessageType.statfsReply
+    package static let access = MessageAccess.nobody
 
-    public var fsid: CephUUID
+    package var fsid: CephUUID
     /// The version of the statistics.
-    public var version: UInt64
+    package var version: UInt64
     /// The total capacity in KiB.
-    public var total: UInt64
+    package var total: UInt64
     /// The used space in KiB.
-    public var used: UInt64
+    package var used: UInt64
     /// The free space in KiB.
-    public var available: UInt64
-    public var objectCount: UInt64
+    package var available: UInt64
+    package var objectCount: UInt64
 
-    public init(
+    package init(
         fsid: CephUUID = .zero, version: UInt64 = 0, total: UInt64 = 0, used: UInt64 = 0,
         available: UInt64 = 0, objectCount: UInt64 = 0
     ) {
@@ -30,7 +30,7 @@ public struct MStatfsReply: CephMessage, Equatable {
 }
 
 extension MStatfsReply {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         fsid = try decoder.decode("fsid")
         self.version = try decoder.decode("version")
         total = try decoder.decode("kb")
@@ -39,7 +39,7 @@ extension MStatfsReply {
         objectCount = try decoder.decode("num_objects")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(fsid)
         encoder.integer(version)
         encoder.integer(total)
@@ -53,5 +53,5 @@ extension MStatfsReply {
 extension MStatfsReply: EnvelopeDescribed {
     func described(tid: UInt64, source: EntityName) -> String { "statfs_reply(\(tid))" }
 
-    public var description: String { described(tid: 0, source: .unknown) }
+    package var description: String { described(tid: 0, source: .unknown) }
 }

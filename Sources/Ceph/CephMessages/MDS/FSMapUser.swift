@@ -1,14 +1,14 @@
 import CephEncoding
 
 /// The names and ids of the file systems, for clients that do not need the full FSMap (src/mds/FSMapUser.h).
-public struct FSMapUser: Hashable, Sendable {
-    public var epoch: UInt32
+package struct FSMapUser: Hashable, Sendable {
+    package var epoch: UInt32
     /// The id of the default file system, for clients that name none; -1 if there is no default.
-    public var legacyClientFSCID: Int32
+    package var legacyClientFSCID: Int32
     /// The names of the file systems, by id.
-    public var filesystems: CephMap<Int32, String>
+    package var filesystems: CephMap<Int32, String>
 
-    public init(
+    package init(
         epoch: UInt32 = 0, legacyClientFSCID: Int32 = -1, filesystems: CephMap<Int32, String> = [:]
     ) {
         self.epoch = epoch
@@ -18,7 +18,7 @@ public struct FSMapUser: Hashable, Sendable {
 }
 
 extension FSMapUser: CephCodable {
-    public init(from decoder: inout CephDecoder) throws {
+    package init(from decoder: inout CephDecoder) throws {
         self = try decoder.versioned(upTo: 1) { _, body in
             let epoch: UInt32 = try body.decode("epoch")
             let legacy: Int32 = try body.decode("legacy_client_fscid")
@@ -29,7 +29,7 @@ extension FSMapUser: CephCodable {
         }
     }
 
-    public func encode(into encoder: inout CephEncoder) {
+    package func encode(into encoder: inout CephEncoder) {
         encoder.versioned(1, compatible: 1) { body in
             body.integer(epoch)
             body.integer(legacyClientFSCID)

@@ -1,6 +1,6 @@
 /// The messages that MDS daemons send to a monitor, and the file system maps that monitors publish.
-public enum MDSMessages {
-    public static let all: [any CephMessage.Type] = [
+package enum MDSMessages {
+    package static let all: [any CephMessage.Type] = [
         MFSMap.self, MFSMapUser.self, MMDSBeacon.self, MMDSLoadTargets.self, MMDSMap.self,
     ]
 }

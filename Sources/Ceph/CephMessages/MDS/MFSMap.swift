@@ -2,14 +2,14 @@ import CephCluster
 import CephEncoding
 
 /// All file systems, for managers and others that subscribed to `fsmap` (src/messages/MFSMap.h).
-public struct MFSMap: CephMessage, Equatable {
-    public static let type = MessageType.fsMap
-    public static let access = MessageAccess.nobody
+package struct MFSMap: CephMessage, Equatable {
+    package static let type = MessageType.fsMap
+    package static let access = MessageAccess.nobody
 
-    public var epoch: UInt32
-    public var fsMap: FSMap
+    package var epoch: UInt32
+    package var fsMap: FSMap
 
-    public init(
+    package init(
         epoch: UInt32 = 0, fsMap: FSMap = FSMap()
     ) {
         self.epoch = epoch
@@ -18,12 +18,12 @@ public struct MFSMap: CephMessage, Equatable {
 }
 
 extension MFSMap {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         epoch = try decoder.decode("epoch")
         fsMap = try decoder.decode("fsmap")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.integer(epoch)
         encoder.encodeAsPacific(fsMap)
         return Self.current
@@ -31,5 +31,5 @@ extension MFSMap {
 }
 
 extension MFSMap: CustomStringConvertible {
-    public var description: String { "fsmap(e \(epoch))" }
+    package var description: String { "fsmap(e \(epoch))" }
 }

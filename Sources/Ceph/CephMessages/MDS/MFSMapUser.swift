@@ -1,14 +1,14 @@
 import CephEncoding
 
 /// The names of the file systems, for clients (src/messages/MFSMapUser.h).
-public struct MFSMapUser: CephMessage, Equatable {
-    public static let type = MessageType.fsMapUser
-    public static let access = MessageAccess.nobody
+package struct MFSMapUser: CephMessage, Equatable {
+    package static let type = MessageType.fsMapUser
+    package static let access = MessageAccess.nobody
 
-    public var epoch: UInt32
-    public var fsMap: FSMapUser
+    package var epoch: UInt32
+    package var fsMap: FSMapUser
 
-    public init(
+    package init(
         epoch: UInt32 = 0, fsMap: FSMapUser = FSMapUser()
     ) {
         self.epoch = epoch
@@ -17,12 +17,12 @@ public struct MFSMapUser: CephMessage, Equatable {
 }
 
 extension MFSMapUser {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         epoch = try decoder.decode("epoch")
         fsMap = try decoder.decode("fsmap")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.integer(epoch)
         encoder.encode(fsMap)
         return Self.current
@@ -30,5 +30,5 @@ extension MFSMapUser {
 }
 
 extension MFSMapUser: CustomStringConvertible {
-    public var description: String { "fsmap.user(e \(epoch))" }
+    package var description: String { "fsmap.user(e \(epoch))" }
 }

@@ -3,32 +3,32 @@ import CephEncoding
 
 /// An MDS's periodic report of its state (src/messages/MMDSBeacon.h). The monitor acknowledges it with the
 /// same message type. ``PaxosServiceHeader/version`` is the sender's map epoch.
-public struct MMDSBeacon: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.mdsBeacon
-    public static let headVersion: UInt16 = 8
-    public static let compatVersion: UInt16 = 6
-    public static let access = MessageAccess.only(.mds, "mds", .execute)
+package struct MMDSBeacon: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.mdsBeacon
+    package static let headVersion: UInt16 = 8
+    package static let compatVersion: UInt16 = 6
+    package static let access = MessageAccess.only(.mds, "mds", .execute)
 
-    public var paxos: PaxosServiceHeader
-    public var fsid: CephUUID
-    public var globalID: UInt64
-    public var state: MDSState
-    public var sequence: UInt64
-    public var name: String
+    package var paxos: PaxosServiceHeader
+    package var fsid: CephUUID
+    package var globalID: UInt64
+    package var state: MDSState
+    package var sequence: UInt64
+    package var name: String
     /// The rank that a standby follows. Only MDS daemons before Nautilus set it.
-    public var standbyForRank: Int32
-    public var standbyForName: String
-    public var compat: CompatSet
-    public var health: MDSHealth
+    package var standbyForRank: Int32
+    package var standbyForName: String
+    package var compat: CompatSet
+    package var health: MDSHealth
     /// The daemon's metadata, sent only in the `boot` state.
-    public var systemInfo: CephMap<String, String>
-    public var features: UInt64
-    public var standbyForFSCID: Int32
-    public var standbyReplay: Bool
+    package var systemInfo: CephMap<String, String>
+    package var features: UInt64
+    package var standbyForFSCID: Int32
+    package var standbyReplay: Bool
     /// The file system that the MDS prefers to serve.
-    public var fsName: String
+    package var fsName: String
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), fsid: CephUUID = .zero, globalID: UInt64 = 0,
         state: MDSState = .boot, sequence: UInt64 = 0, name: String = "", standbyForRank: Int32 = -1,
         standbyForName: String = "", compat: CompatSet = CompatSet(), health: MDSHealth = MDSHealth(),
@@ -54,7 +54,7 @@ public struct MMDSBeacon: PaxosServiceMessage, Equatable {
 }
 
 extension MMDSBeacon {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         fsid = try decoder.decode("fsid")
         globalID = try decoder.decode("global_id")
@@ -72,7 +72,7 @@ extension MMDSBeacon {
         fsName = version >= 8 ? try decoder.decode("fs") : ""
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.encode(fsid)
         encoder.integer(globalID)
@@ -93,7 +93,7 @@ extension MMDSBeacon {
 }
 
 extension MMDSBeacon: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         "mdsbeacon(\(globalID)/\(name) \(state) seq=\(sequence) v\(paxos.version))"
     }
 }

@@ -1,15 +1,15 @@
 import CephEncoding
 
 /// The ranks to which an MDS may export subtrees (src/messages/MMDSLoadTargets.h).
-public struct MMDSLoadTargets: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.mdsOffloadTargets
-    public static let access = MessageAccess.only(.mds, "mds", .execute)
+package struct MMDSLoadTargets: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.mdsOffloadTargets
+    package static let access = MessageAccess.only(.mds, "mds", .execute)
 
-    public var paxos: PaxosServiceHeader
-    public var globalID: UInt64
-    public var targets: CephSet<Int32>
+    package var paxos: PaxosServiceHeader
+    package var globalID: UInt64
+    package var targets: CephSet<Int32>
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), globalID: UInt64 = 0, targets: CephSet<Int32> = []
     ) {
         self.paxos = paxos
@@ -19,13 +19,13 @@ public struct MMDSLoadTargets: PaxosServiceMessage, Equatable {
 }
 
 extension MMDSLoadTargets {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         globalID = try decoder.decode("global_id")
         targets = try decoder.decode("targets")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.integer(globalID)
         encoder.encode(targets)
@@ -34,5 +34,5 @@ extension MMDSLoadTargets {
 }
 
 extension MMDSLoadTargets: CustomStringConvertible {
-    public var description: String { "mds_load_targets(\(globalID) \(targets.streamText))" }
+    package var description: String { "mds_load_targets(\(globalID) \(targets.streamText))" }
 }

@@ -3,20 +3,20 @@ import CephEncoding
 import NIOCore
 
 /// The map of one file system, for its clients and MDS daemons (src/messages/MMDSMap.h).
-public struct MMDSMap: CephMessage, Equatable {
-    public static let type = MessageType.mdsMap
-    public static let headVersion: UInt16 = 2
-    public static let compatVersion: UInt16 = 1
-    public static let access = MessageAccess.nobody
+package struct MMDSMap: CephMessage, Equatable {
+    package static let type = MessageType.mdsMap
+    package static let headVersion: UInt16 = 2
+    package static let compatVersion: UInt16 = 1
+    package static let access = MessageAccess.nobody
 
-    public var fsid: CephUUID
-    public var epoch: UInt32
+    package var fsid: CephUUID
+    package var epoch: UInt32
     /// An `MDSMap`, encoded with all features.
-    public var encoded: ByteBuffer
+    package var encoded: ByteBuffer
     /// The file system's name.
-    public var fsName: String
+    package var fsName: String
 
-    public init(
+    package init(
         fsid: CephUUID = .zero, epoch: UInt32 = 0, encoded: ByteBuffer = ByteBuffer(), fsName: String = ""
     ) {
         self.fsid = fsid
@@ -27,14 +27,14 @@ public struct MMDSMap: CephMessage, Equatable {
 }
 
 extension MMDSMap {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         fsid = try decoder.decode("fsid")
         epoch = try decoder.decode("epoch")
         encoded = try decoder.decode("encoded")
         fsName = version >= 2 ? try decoder.decode("map_fs_name") : ""
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(fsid)
         encoder.integer(epoch)
         encoder.encode(Self.map(encoded, for: encoder.features))
@@ -44,7 +44,7 @@ extension MMDSMap {
 }
 
 extension MMDSMap: CustomStringConvertible {
-    public var description: String { "mdsmap(e \(epoch))" }
+    package var description: String { "mdsmap(e \(epoch))" }
 }
 
 extension MMDSMap {

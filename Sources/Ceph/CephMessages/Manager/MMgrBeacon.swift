@@ -2,31 +2,31 @@ import CephCluster
 import CephEncoding
 
 /// A manager's periodic report of its state (src/messages/MMgrBeacon.h).
-public struct MMgrBeacon: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.mgrBeacon
-    public static let headVersion: UInt16 = 11
-    public static let compatVersion: UInt16 = 8
-    public static let access = MessageAccess.only(.mgr, "mgr", .execute)
+package struct MMgrBeacon: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.mgrBeacon
+    package static let headVersion: UInt16 = 11
+    package static let compatVersion: UInt16 = 8
+    package static let access = MessageAccess.only(.mgr, "mgr", .execute)
 
-    public var paxos: PaxosServiceHeader
-    public var serverAddresses: EntityAddressVector
-    public var gid: UInt64
+    package var paxos: PaxosServiceHeader
+    package var serverAddresses: EntityAddressVector
+    package var gid: UInt64
     /// Whether the manager has finished starting its modules.
-    public var isAvailable: Bool
-    public var name: String
-    public var fsid: CephUUID
+    package var isAvailable: Bool
+    package var name: String
+    package var fsid: CephUUID
     /// The commands that the manager offers, sent while it becomes active.
-    public var commands: [CommandDescription]
-    public var metadata: CephMap<String, String>
+    package var commands: [CommandDescription]
+    package var metadata: CephMap<String, String>
     /// The URIs of the services that the modules provide, by module.
-    public var services: CephMap<String, String>
+    package var services: CephMap<String, String>
     /// The modules that are installed on this manager.
-    public var modules: [ModuleInfo]
-    public var features: UInt64
+    package var modules: [ModuleInfo]
+    package var features: UInt64
     /// The manager's own RADOS clients, which are blocklisted when another manager takes over.
-    public var clients: [MgrMap.Client]
+    package var clients: [MgrMap.Client]
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(),
         serverAddresses: EntityAddressVector = EntityAddressVector(), gid: UInt64 = 0,
         isAvailable: Bool = false, name: String = "", fsid: CephUUID = .zero,
@@ -50,7 +50,7 @@ public struct MMgrBeacon: PaxosServiceMessage, Equatable {
 }
 
 extension MMgrBeacon {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         serverAddresses = try decoder.decode("server_addrs")
         gid = try decoder.decode("gid")
@@ -67,7 +67,7 @@ extension MMgrBeacon {
         clients = version >= 10 ? try MMgrBeacon.clients(version: version, from: &decoder) : []
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         let isNautilus = encoder.features.contains(.serverNautilus)
         encoder.addresses(serverAddresses)
@@ -88,7 +88,7 @@ extension MMgrBeacon {
 }
 
 extension MMgrBeacon: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         let addresses = serverAddresses.addresses.isEmpty ? "" : "\(serverAddresses)"
         return "mgrbeacon mgr.\(name)(\(fsid),\(gid), \(addresses), \(isAvailable ? 1 : 0))"
     }

@@ -2,14 +2,14 @@ import CephEncoding
 
 /// Ends a daemon's session with the manager, which acknowledges it with the same message type
 /// (src/messages/MMgrClose.h).
-public struct MMgrClose: CephMessage, Equatable {
-    public static let type = MessageType.mgrClose
-    public static let access = MessageAccess.nobody
+package struct MMgrClose: CephMessage, Equatable {
+    package static let type = MessageType.mgrClose
+    package static let access = MessageAccess.nobody
 
-    public var daemonName: String
-    public var serviceName: String
+    package var daemonName: String
+    package var serviceName: String
 
-    public init(
+    package init(
         daemonName: String = "", serviceName: String = ""
     ) {
         self.daemonName = daemonName
@@ -18,12 +18,12 @@ public struct MMgrClose: CephMessage, Equatable {
 }
 
 extension MMgrClose {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         daemonName = try decoder.decode("daemon_name")
         serviceName = try decoder.decode("service_name")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(daemonName)
         encoder.encode(serviceName)
         return Self.current
@@ -35,5 +35,5 @@ extension MMgrClose: EnvelopeDescribed {
         "mgrclose(\(serviceName.isEmpty ? source.type.name : serviceName).\(daemonName))"
     }
 
-    public var description: String { described(tid: 0, source: .unknown) }
+    package var description: String { described(tid: 0, source: .unknown) }
 }

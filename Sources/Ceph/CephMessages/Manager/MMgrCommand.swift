@@ -2,18 +2,18 @@ import CephEncoding
 import NIOCore
 
 /// A command for the manager (src/messages/MMgrCommand.h).
-public struct MMgrCommand: CommandMessage, EnvelopeDescribed, Equatable {
-    public static let name = "mgr_command"
-    public static let type = MessageType.mgrCommand
-    public static let access = MessageAccess.nobody
+package struct MMgrCommand: CommandMessage, EnvelopeDescribed, Equatable {
+    package static let name = "mgr_command"
+    package static let type = MessageType.mgrCommand
+    package static let access = MessageAccess.nobody
 
-    public var fsid: CephUUID
+    package var fsid: CephUUID
     /// The command, as JSON.
-    public var command: [String]
+    package var command: [String]
     /// The command's input data.
-    public var data: ByteBuffer
+    package var data: ByteBuffer
 
-    public init(
+    package init(
         fsid: CephUUID = .zero, command: [String] = [], data: ByteBuffer = ByteBuffer()
     ) {
         self.fsid = fsid

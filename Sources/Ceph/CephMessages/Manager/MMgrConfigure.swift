@@ -2,24 +2,24 @@ import CephEncoding
 import NIOCore
 
 /// The manager's instructions to a daemon on what to report (src/messages/MMgrConfigure.h).
-public struct MMgrConfigure: CephMessage, Equatable {
-    public static let type = MessageType.mgrConfigure
-    public static let headVersion: UInt16 = 4
-    public static let compatVersion: UInt16 = 1
-    public static let access = MessageAccess.nobody
+package struct MMgrConfigure: CephMessage, Equatable {
+    package static let type = MessageType.mgrConfigure
+    package static let headVersion: UInt16 = 4
+    package static let compatVersion: UInt16 = 1
+    package static let access = MessageAccess.nobody
 
     /// The encoding of ``queries`` with no queries and no metric configuration.
-    public static let noQueries = ByteBuffer(repeating: 0, count: 5)
+    package static let noQueries = ByteBuffer(repeating: 0, count: 5)
 
     /// Seconds between reports; 0 for none.
-    public var statsPeriod: UInt32
+    package var statsPeriod: UInt32
     /// The lowest priority of perf counter to report.
-    public var statsThreshold: UInt32
+    package var statsThreshold: UInt32
     /// Additional requests for OSDs and MDS daemons, left undecoded: perf queries (a std::map) and metric
     /// configuration (a std::optional).
-    public var queries: ByteBuffer
+    package var queries: ByteBuffer
 
-    public init(
+    package init(
         statsPeriod: UInt32 = 0, statsThreshold: UInt32 = 0, queries: ByteBuffer = MMgrConfigure.noQueries
     ) {
         self.statsPeriod = statsPeriod
@@ -29,13 +29,13 @@ public struct MMgrConfigure: CephMessage, Equatable {
 }
 
 extension MMgrConfigure {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         statsPeriod = try decoder.decode("stats_period")
         statsThreshold = version >= 2 ? try decoder.decode("stats_threshold") : 0
         queries = decoder.rest()
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.integer(statsPeriod)
         encoder.integer(statsThreshold)
         encoder.raw(queries)
@@ -44,5 +44,5 @@ extension MMgrConfigure {
 }
 
 extension MMgrConfigure: CustomStringConvertible {
-    public var description: String { "mgrconfigure(period=\(statsPeriod), threshold=\(statsThreshold))" }
+    package var description: String { "mgrconfigure(period=\(statsPeriod), threshold=\(statsThreshold))" }
 }

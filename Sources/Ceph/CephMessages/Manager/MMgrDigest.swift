@@ -3,16 +3,16 @@ import NIOCore
 
 /// The monitor status and cluster health, which monitors send to the manager for its modules
 /// (src/messages/MMgrDigest.h).
-public struct MMgrDigest: CephMessage, Equatable {
-    public static let type = MessageType.mgrDigest
-    public static let access = MessageAccess.nobody
+package struct MMgrDigest: CephMessage, Equatable {
+    package static let type = MessageType.mgrDigest
+    package static let access = MessageAccess.nobody
 
     /// The output of `mon_status`, as JSON.
-    public var monStatus: ByteBuffer
+    package var monStatus: ByteBuffer
     /// The output of `health`, as JSON.
-    public var health: ByteBuffer
+    package var health: ByteBuffer
 
-    public init(
+    package init(
         monStatus: ByteBuffer = ByteBuffer(), health: ByteBuffer = ByteBuffer()
     ) {
         self.monStatus = monStatus
@@ -21,12 +21,12 @@ public struct MMgrDigest: CephMessage, Equatable {
 }
 
 extension MMgrDigest {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         monStatus = try decoder.decode("mon_status_json")
         health = try decoder.decode("health_json")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(monStatus)
         encoder.encode(health)
         return Self.current
@@ -34,5 +34,5 @@ extension MMgrDigest {
 }
 
 extension MMgrDigest: CustomStringConvertible {
-    public var description: String { "mgrdigest" }
+    package var description: String { "mgrdigest" }
 }

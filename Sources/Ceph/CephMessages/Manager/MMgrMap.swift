@@ -2,13 +2,13 @@ import CephCluster
 import CephEncoding
 
 /// The mgrmap, which names the active manager, sent to its subscribers (src/messages/MMgrMap.h).
-public struct MMgrMap: CephMessage, Equatable {
-    public static let type = MessageType.mgrMap
-    public static let access = MessageAccess.nobody
+package struct MMgrMap: CephMessage, Equatable {
+    package static let type = MessageType.mgrMap
+    package static let access = MessageAccess.nobody
 
-    public var map: MgrMap
+    package var map: MgrMap
 
-    public init(
+    package init(
         map: MgrMap = MgrMap()
     ) {
         self.map = map
@@ -16,16 +16,16 @@ public struct MMgrMap: CephMessage, Equatable {
 }
 
 extension MMgrMap {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         map = try decoder.decode("map")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encodeAsPacific(map)
         return Self.current
     }
 }
 
 extension MMgrMap: CustomStringConvertible {
-    public var description: String { "mgrmap(e \(map.epoch))" }
+    package var description: String { "mgrmap(e \(map.epoch))" }
 }

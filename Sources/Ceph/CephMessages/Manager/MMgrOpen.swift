@@ -2,33 +2,33 @@ import CephEncoding
 import NIOCore
 
 /// Opens the session of a daemon, such as a monitor, with the manager (src/messages/MMgrOpen.h).
-public struct MMgrOpen: CephMessage, Equatable {
-    public static let type = MessageType.mgrOpen
-    public static let headVersion: UInt16 = 3
-    public static let compatVersion: UInt16 = 1
-    public static let access = MessageAccess.nobody
+package struct MMgrOpen: CephMessage, Equatable {
+    package static let type = MessageType.mgrOpen
+    package static let headVersion: UInt16 = 3
+    package static let compatVersion: UInt16 = 1
+    package static let access = MessageAccess.nobody
 
-    public struct Service: Hashable, Sendable {
-        public var metadata: CephMap<String, String>
-        public var status: CephMap<String, String>
+    package struct Service: Hashable, Sendable {
+        package var metadata: CephMap<String, String>
+        package var status: CephMap<String, String>
 
-        public init(metadata: CephMap<String, String> = [:], status: CephMap<String, String> = [:]) {
+        package init(metadata: CephMap<String, String> = [:], status: CephMap<String, String> = [:]) {
             self.metadata = metadata
             self.status = status
         }
     }
 
-    public var daemonName: String
+    package var daemonName: String
     /// The service's name; empty if the daemon's entity type identifies it.
-    public var serviceName: String
+    package var serviceName: String
     /// The metadata and status of a service daemon, such as RGW; nil for other daemons.
-    public var service: Service?
+    package var service: Service?
     /// The daemon's option values by name and source, encoded as a std::map<string,map<int32_t,string>>.
-    public var config: ByteBuffer
+    package var config: ByteBuffer
     /// The compiled-in defaults, encoded as a std::map<string,string>.
-    public var configDefaults: ByteBuffer
+    package var configDefaults: ByteBuffer
 
-    public init(
+    package init(
         daemonName: String = "", serviceName: String = "", service: Service? = nil,
         config: ByteBuffer = ByteBuffer(), configDefaults: ByteBuffer = ByteBuffer()
     ) {
@@ -41,7 +41,7 @@ public struct MMgrOpen: CephMessage, Equatable {
 }
 
 extension MMgrOpen {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         daemonName = try decoder.decode("daemon_name")
         serviceName = version >= 2 ? try decoder.decode("service_name") : ""
         service = version >= 2 ? try decoder.decode("service_daemon") : nil
@@ -49,7 +49,7 @@ extension MMgrOpen {
         configDefaults = version >= 3 ? try decoder.decode("config_defaults_bl") : ByteBuffer()
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(daemonName)
         encoder.encode(serviceName)
         encoder.encode(service)
@@ -65,16 +65,16 @@ extension MMgrOpen: EnvelopeDescribed {
         return "mgropen(\(service).\(daemonName)\(self.service == nil ? "" : " daemon"))"
     }
 
-    public var description: String { described(tid: 0, source: .unknown) }
+    package var description: String { described(tid: 0, source: .unknown) }
 }
 
 extension MMgrOpen.Service: CephCodable {
-    public init(from decoder: inout CephDecoder) throws {
+    package init(from decoder: inout CephDecoder) throws {
         metadata = try decoder.decode("daemon_metadata")
         status = try decoder.decode("daemon_status")
     }
 
-    public func encode(into encoder: inout CephEncoder) {
+    package func encode(into encoder: inout CephEncoder) {
         encoder.encode(metadata)
         encoder.encode(status)
     }

@@ -2,18 +2,18 @@ import CephEncoding
 import NIOCore
 
 /// A daemon's performance counters, for the manager (src/messages/MMgrReport.h).
-public struct MMgrReport: CephMessage, Equatable {
-    public static let type = MessageType.mgrReport
-    public static let headVersion: UInt16 = 9
-    public static let compatVersion: UInt16 = 1
-    public static let access = MessageAccess.nobody
+package struct MMgrReport: CephMessage, Equatable {
+    package static let type = MessageType.mgrReport
+    package static let headVersion: UInt16 = 9
+    package static let compatVersion: UInt16 = 1
+    package static let access = MessageAccess.nobody
 
     /// The encoding of ``reports`` with no query results, task status or metrics.
-    public static let noReports = reports(taskStatus: nil)
+    package static let noReports = reports(taskStatus: nil)
 
     /// Encodes ``reports`` for a daemon that has only a task status. Daemons of 16.2 send an empty map if
     /// they have no tasks.
-    public static func reports(taskStatus: CephMap<String, String>?) -> ByteBuffer {
+    package static func reports(taskStatus: CephMap<String, String>?) -> ByteBuffer {
         var encoder = CephEncoder()
         encoder.count(0)
         encoder.encode(taskStatus)
@@ -22,50 +22,50 @@ public struct MMgrReport: CephMessage, Equatable {
     }
 
     /// `PerfCounterType`
-    public struct CounterType: Hashable, Sendable {
-        public var path = ""
-        public var text = ""
-        public var nick = ""
+    package struct CounterType: Hashable, Sendable {
+        package var path = ""
+        package var text = ""
+        package var nick = ""
         /// `PERFCOUNTER_…` bits (src/common/perf_counters.h).
-        public var kind: UInt8 = 0
-        public var priority: UInt8 = 5
+        package var kind: UInt8 = 0
+        package var priority: UInt8 = 5
         /// `unit_t`: 0 bytes, 1 none.
-        public var unit: UInt8 = 0
+        package var unit: UInt8 = 0
 
-        public init() {}
+        package init() {}
     }
 
     /// `DaemonHealthMetric`
-    public struct HealthMetric: Hashable, Sendable {
+    package struct HealthMetric: Hashable, Sendable {
         /// The metric's type: 0 for slow operations, 1 for PGs that wait to be created.
-        public var kind: UInt8
+        package var kind: UInt8
         /// One 64-bit number, or two 32-bit numbers with the first in the lower half. For slow operations,
         /// the second is the age in seconds of the oldest.
-        public var value: UInt64
+        package var value: UInt64
 
-        public init(kind: UInt8 = 2, value: UInt64 = 0) {
+        package init(kind: UInt8 = 2, value: UInt64 = 0) {
             self.kind = kind
             self.value = value
         }
     }
 
-    public var daemonName: String
+    package var daemonName: String
     /// Counters that are reported from now on.
-    public var declaredTypes: [CounterType]
+    package var declaredTypes: [CounterType]
     /// The values of all declared counters, in the order of their declaration.
-    public var packed: ByteBuffer
+    package var packed: ByteBuffer
     /// Paths of counters that are no longer reported.
-    public var undeclaredTypes: [String]
-    public var serviceName: String
-    public var daemonStatus: CephMap<String, String>?
-    public var healthMetrics: [HealthMetric]
+    package var undeclaredTypes: [String]
+    package var serviceName: String
+    package var daemonStatus: CephMap<String, String>?
+    package var healthMetrics: [HealthMetric]
     /// The daemon's option values, as in ``MMgrOpen/config``; empty unless they have changed.
-    public var config: ByteBuffer
+    package var config: ByteBuffer
     /// Additional reports of OSDs and MDS daemons, left undecoded: perf query results (a std::map), then task
     /// status and metrics (each a std::optional).
-    public var reports: ByteBuffer
+    package var reports: ByteBuffer
 
-    public init(
+    package init(
         daemonName: String = "", declaredTypes: [CounterType] = [], packed: ByteBuffer = ByteBuffer(),
         undeclaredTypes: [String] = [], serviceName: String = "",
         daemonStatus: CephMap<String, String>? = [:], healthMetrics: [HealthMetric] = [],
@@ -84,7 +84,7 @@ public struct MMgrReport: CephMessage, Equatable {
 }
 
 extension MMgrReport {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         daemonName = try decoder.decode("daemon_name")
         declaredTypes = try decoder.decode("declare_types")
         packed = try decoder.decode("packed")
@@ -96,7 +96,7 @@ extension MMgrReport {
         reports = decoder.rest()
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(daemonName)
         encoder.encode(declaredTypes)
         encoder.encode(packed)
@@ -120,11 +120,11 @@ extension MMgrReport: EnvelopeDescribed {
         return text + ")"
     }
 
-    public var description: String { described(tid: 0, source: .unknown) }
+    package var description: String { described(tid: 0, source: .unknown) }
 }
 
 extension MMgrReport.CounterType: CephCodable {
-    public init(from decoder: inout CephDecoder) throws {
+    package init(from decoder: inout CephDecoder) throws {
         self = try decoder.versioned(upTo: 3, named: "PerfCounterType") { version, body in
             var type = Self()
             type.path = try body.decode("path")
@@ -137,7 +137,7 @@ extension MMgrReport.CounterType: CephCodable {
         }
     }
 
-    public func encode(into encoder: inout CephEncoder) {
+    package func encode(into encoder: inout CephEncoder) {
         encoder.versioned(3, compatible: 1) { body in
             body.encode(path)
             body.encode(text)
@@ -150,13 +150,13 @@ extension MMgrReport.CounterType: CephCodable {
 }
 
 extension MMgrReport.HealthMetric: CephCodable {
-    public init(from decoder: inout CephDecoder) throws {
+    package init(from decoder: inout CephDecoder) throws {
         self = try decoder.versioned(upTo: 1, named: "DaemonHealthMetric") { _, body in
             Self(kind: try body.decode("type"), value: try body.decode("value"))
         }
     }
 
-    public func encode(into encoder: inout CephEncoder) {
+    package func encode(into encoder: inout CephEncoder) {
         encoder.versioned(1, compatible: 1) { body in
             body.integer(kind)
             body.integer(value)

@@ -5,23 +5,23 @@ import NIOCore
 
 /// The manager's summary of the cluster's statistics (src/messages/MMonMgrReport.h). The data segment is an
 /// encoded `PGMapDigest`.
-public struct MMonMgrReport: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.monMgrReport
-    public static let headVersion: UInt16 = 3
-    public static let compatVersion: UInt16 = 1
-    public static let access = MessageAccess.only(.mgr, "mgr", .execute)
+package struct MMonMgrReport: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.monMgrReport
+    package static let headVersion: UInt16 = 3
+    package static let compatVersion: UInt16 = 1
+    package static let access = MessageAccess.only(.mgr, "mgr", .execute)
 
-    public var paxos: PaxosServiceHeader
-    public var healthChecks: HealthCheckMap
+    package var paxos: PaxosServiceHeader
+    package var healthChecks: HealthCheckMap
     /// An encoded `ServiceMap`.
-    public var serviceMap: ByteBuffer
-    public var progressEvents: CephMap<String, ProgressEvent>
+    package var serviceMap: ByteBuffer
+    package var progressEvents: CephMap<String, ProgressEvent>
     /// The global id of the reporting manager.
-    public var gid: UInt64
+    package var gid: UInt64
     /// An encoded `PGMapDigest`.
-    public var data: ByteBuffer
+    package var data: ByteBuffer
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), healthChecks: HealthCheckMap = HealthCheckMap(),
         serviceMap: ByteBuffer = ByteBuffer(), progressEvents: CephMap<String, ProgressEvent> = [:],
         gid: UInt64 = 0, data: ByteBuffer = ByteBuffer()
@@ -36,7 +36,7 @@ public struct MMonMgrReport: PaxosServiceMessage, Equatable {
 }
 
 extension MMonMgrReport {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         healthChecks = try decoder.decode("health_checks")
         serviceMap = try decoder.decode("service_map_bl")
@@ -45,7 +45,7 @@ extension MMonMgrReport {
         data = ByteBuffer()
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.encodeAsPacific(healthChecks)
         encoder.encode(serviceMap)
@@ -56,7 +56,7 @@ extension MMonMgrReport {
 }
 
 extension MMonMgrReport: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         "monmgrreport(gid \(gid), \(healthChecks.checks.count) checks, \(progressEvents.count) progress events)"
     }
 }

@@ -3,13 +3,13 @@ import CephEncoding
 
 /// The map of service daemons, such as RGW and rbd-mirror, sent to its subscribers
 /// (src/messages/MServiceMap.h).
-public struct MServiceMap: CephMessage, Equatable {
-    public static let type = MessageType.serviceMap
-    public static let access = MessageAccess.nobody
+package struct MServiceMap: CephMessage, Equatable {
+    package static let type = MessageType.serviceMap
+    package static let access = MessageAccess.nobody
 
-    public var serviceMap: ServiceMap
+    package var serviceMap: ServiceMap
 
-    public init(
+    package init(
         serviceMap: ServiceMap = ServiceMap()
     ) {
         self.serviceMap = serviceMap
@@ -17,16 +17,16 @@ public struct MServiceMap: CephMessage, Equatable {
 }
 
 extension MServiceMap {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         serviceMap = try decoder.decode("service_map")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(serviceMap)
         return Self.current
     }
 }
 
 extension MServiceMap: CustomStringConvertible {
-    public var description: String { "service_map(e\(serviceMap.epoch) \(serviceMap.services.count) svc)" }
+    package var description: String { "service_map(e\(serviceMap.epoch) \(serviceMap.services.count) svc)" }
 }

@@ -2,31 +2,31 @@ import CephCluster
 import CephEncoding
 
 /// An NVMe-oF gateway's periodic report of its state (src/messages/MNVMeofGwBeacon.h).
-public struct MNVMeofGwBeacon: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.nvmeofGatewayBeacon
-    public static let headVersion: UInt16 = 2
-    public static let compatVersion: UInt16 = 1
-    public static let access = MessageAccess.only(.client, "mon", .read)
+package struct MNVMeofGwBeacon: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.nvmeofGatewayBeacon
+    package static let headVersion: UInt16 = 2
+    package static let compatVersion: UInt16 = 1
+    package static let access = MessageAccess.only(.client, "mon", .read)
 
-    public var paxos: PaxosServiceHeader
-    public var gateway: String
-    public var group: NVMeofMap.GroupKey
+    package var paxos: PaxosServiceHeader
+    package var gateway: String
+    package var group: NVMeofMap.GroupKey
     /// The subsystems that the gateway exports; only the changed ones if beacons are differential.
-    public var subsystems: [NVMeofSubsystem]
-    public var availability: NVMeofGateway.Availability
+    package var subsystems: [NVMeofSubsystem]
+    package var availability: NVMeofGateway.Availability
     /// The epoch of the gateway's osdmap.
-    public var osdEpoch: UInt32
+    package var osdEpoch: UInt32
     /// The epoch of the gateway's NVMe-oF map.
-    public var mapEpoch: UInt32
+    package var mapEpoch: UInt32
     /// The beacon's sequence number, counted from 0; since 20.2.
-    public var sequence: UInt64
+    package var sequence: UInt64
     /// The kind of change to each of the ``subsystems``; since 20.2.
-    public var changes: NVMeofSubsystemChanges
+    package var changes: NVMeofSubsystemChanges
     /// False for version 1, which lists all subsystems and has neither ``sequence`` nor ``changes``. A gateway sends that
     /// version until a map allows differences; a gateway of 19.2 always sends it.
-    public var isDifferential = true
+    package var isDifferential = true
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), gateway: String = "",
         group: NVMeofMap.GroupKey = NVMeofMap.GroupKey("", ""), subsystems: [NVMeofSubsystem] = [],
         availability: NVMeofGateway.Availability = .created, osdEpoch: UInt32 = 0, mapEpoch: UInt32 = 0,
@@ -45,7 +45,7 @@ public struct MNVMeofGwBeacon: PaxosServiceMessage, Equatable {
 }
 
 extension MNVMeofGwBeacon {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         gateway = try decoder.decode("gw_id")
         group = NVMeofMap.GroupKey(try decoder.decode("gw_pool"), try decoder.decode("gw_group"))
@@ -60,7 +60,7 @@ extension MNVMeofGwBeacon {
             ? try decoder.decode("change_descriptors") : NVMeofSubsystemChanges()
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.encode(gateway)
         encoder.encode(group)
@@ -76,5 +76,5 @@ extension MNVMeofGwBeacon {
 }
 
 extension MNVMeofGwBeacon: CustomStringConvertible {
-    public var description: String { "nvmeofgwbeacon magic: 0" }
+    package var description: String { "nvmeofgwbeacon magic: 0" }
 }

@@ -3,49 +3,49 @@ import CephEncoding
 
 /// The ANA groups that a gateway serves, sent to that gateway (src/messages/MNVMeofGwMap.h). An empty map
 /// makes the gateway exit.
-public struct MNVMeofGwMap: CephMessage, Equatable {
-    public static let type = MessageType.nvmeofGatewayMap
-    public static let access = MessageAccess.nobody
+package struct MNVMeofGwMap: CephMessage, Equatable {
+    package static let type = MessageType.nvmeofGatewayMap
+    package static let access = MessageAccess.nobody
 
     /// A gateway's state for one ANA group.
-    public struct GroupState: Hashable, Sendable {
-        public var isOptimized: Bool
+    package struct GroupState: Hashable, Sendable {
+        package var isOptimized: Bool
         /// The osdmap epoch that blocklists the clients of the group's previous gateway; 0 for none.
-        public var osdEpoch: UInt32
+        package var osdEpoch: UInt32
 
-        public init(isOptimized: Bool = false, osdEpoch: UInt32 = 0) {
+        package init(isOptimized: Bool = false, osdEpoch: UInt32 = 0) {
             self.isOptimized = isOptimized
             self.osdEpoch = osdEpoch
         }
     }
 
     /// The states of all ANA groups, indexed from 0.
-    public struct GroupStates: Hashable, Sendable {
-        public var states: [GroupState]
-        public init(_ states: [GroupState] = []) { self.states = states }
+    package struct GroupStates: Hashable, Sendable {
+        package var states: [GroupState]
+        package init(_ states: [GroupState] = []) { self.states = states }
     }
 
-    public struct Gateway: Hashable, Sendable {
+    package struct Gateway: Hashable, Sendable {
         /// The gateway's own ANA group, counted from 0.
-        public var groupID: UInt32 = 0
-        public var epoch: UInt32 = 0
+        package var groupID: UInt32 = 0
+        package var epoch: UInt32 = 0
         /// The ANA group states, by subsystem name.
-        public var subsystems: CephMap<String, GroupStates> = [:]
-        public var availability = NVMeofGateway.Availability.created
+        package var subsystems: CephMap<String, GroupStates> = [:]
+        package var availability = NVMeofGateway.Availability.created
         /// The sequence number of the last beacon that arrived in order.
-        public var sequence: UInt64 = 0
+        package var sequence: UInt64 = 0
         /// Whether a beacon was missed, so that the next beacon must carry the full state.
-        public var mustTellAll = false
+        package var mustTellAll = false
         /// Nonzero if beacons are differential, that is, carry only changes.
-        public var tellsDifferences: UInt64 = 0
+        package var tellsDifferences: UInt64 = 0
 
-        public init() {}
+        package init() {}
     }
 
-    public var epoch: UInt32
-    public var groups: CephMap<NVMeofMap.GroupKey, CephMap<String, Gateway>>
+    package var epoch: UInt32
+    package var groups: CephMap<NVMeofMap.GroupKey, CephMap<String, Gateway>>
 
-    public init(
+    package init(
         epoch: UInt32 = 0, groups: CephMap<NVMeofMap.GroupKey, CephMap<String, Gateway>> = [:]
     ) {
         self.epoch = epoch
@@ -55,7 +55,7 @@ public struct MNVMeofGwMap: CephMessage, Equatable {
 
 extension MNVMeofGwMap {
     /// 20.2 writes a version and the epoch before the groups.
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         _ = try decoder.decode("version", as: UInt32.self)
         epoch = try decoder.decode("epoch")
         groups = try decoder.versioned(upTo: 1, named: "gateways by group") { _, body in
@@ -71,7 +71,7 @@ extension MNVMeofGwMap {
         }
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.integer(UInt32(1))
         encoder.integer(epoch)
         encoder.versioned(1, compatible: 1) { body in
@@ -86,7 +86,7 @@ extension MNVMeofGwMap {
 }
 
 extension MNVMeofGwMap.Gateway: CephCodable {
-    public init(from decoder: inout CephDecoder) throws {
+    package init(from decoder: inout CephDecoder) throws {
         self = try decoder.versioned(upTo: 2, named: "NvmeGwClientState") { version, body in
             var gateway = Self()
             gateway.groupID = try body.decode("group_id")
@@ -106,7 +106,7 @@ extension MNVMeofGwMap.Gateway: CephCodable {
     /// The number of ANA groups that gateways from before 19.2.1 expect.
     private static let oldGroupCount = 16
 
-    public func encode(into encoder: inout CephEncoder) {
+    package func encode(into encoder: inout CephEncoder) {
         let isOld = !encoder.features.contains(.nvmeofHA)
         encoder.versioned(2, compatible: 1) { body in
             body.integer(groupID)
@@ -128,7 +128,7 @@ extension MNVMeofGwMap.Gateway: CephCodable {
 }
 
 extension MNVMeofGwMap.GroupStates: CephCodable {
-    public init(from decoder: inout CephDecoder) throws {
+    package init(from decoder: inout CephDecoder) throws {
         self = try decoder.versioned(upTo: 1, named: "ana_state") { _, body in
             let count = try body.count(minimumSize: 8)
             return Self(
@@ -140,7 +140,7 @@ extension MNVMeofGwMap.GroupStates: CephCodable {
         }
     }
 
-    public func encode(into encoder: inout CephEncoder) {
+    package func encode(into encoder: inout CephEncoder) {
         encoder.versioned(1, compatible: 1) { body in
             body.count(states.count)
             for state in states {
@@ -152,5 +152,5 @@ extension MNVMeofGwMap.GroupStates: CephCodable {
 }
 
 extension MNVMeofGwMap: CustomStringConvertible {
-    public var description: String { "nvmeofgwmap magic: 0" }
+    package var description: String { "nvmeofgwmap magic: 0" }
 }

@@ -2,16 +2,16 @@ import CephEncoding
 
 /// Requests the snapshots that were purged in a range of epochs. An OSD does this periodically, to check that
 /// none of their objects remain (src/messages/MMonGetPurgedSnaps.h).
-public struct MMonGetPurgedSnaps: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.monGetPurgedSnaps
-    public static let access = MessageAccess.only(.osd, "osd", .read)
+package struct MMonGetPurgedSnaps: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.monGetPurgedSnaps
+    package static let access = MessageAccess.only(.osd, "osd", .read)
 
-    public var paxos: PaxosServiceHeader
+    package var paxos: PaxosServiceHeader
     /// The range of epochs: after ``start``, up to and including ``last``.
-    public var start: UInt32
-    public var last: UInt32
+    package var start: UInt32
+    package var last: UInt32
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), start: UInt32 = 0, last: UInt32 = 0
     ) {
         self.paxos = paxos
@@ -21,13 +21,13 @@ public struct MMonGetPurgedSnaps: PaxosServiceMessage, Equatable {
 }
 
 extension MMonGetPurgedSnaps {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         start = try decoder.decode("start")
         last = try decoder.decode("last")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.integer(start)
         encoder.integer(last)
@@ -36,5 +36,5 @@ extension MMonGetPurgedSnaps {
 }
 
 extension MMonGetPurgedSnaps: CustomStringConvertible {
-    public var description: String { "mon_get_purged_snaps([\(start),\(last)])" }
+    package var description: String { "mon_get_purged_snaps([\(start),\(last)])" }
 }

@@ -2,18 +2,18 @@ import CephEncoding
 import CephPlacement
 
 /// The reply to ``MMonGetPurgedSnaps`` (src/messages/MMonGetPurgedSnapsReply.h).
-public struct MMonGetPurgedSnapsReply: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.monGetPurgedSnapsReply
-    public static let access = MessageAccess.nobody
+package struct MMonGetPurgedSnapsReply: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.monGetPurgedSnapsReply
+    package static let access = MessageAccess.nobody
 
-    public var paxos: PaxosServiceHeader
-    public var start: UInt32
+    package var paxos: PaxosServiceHeader
+    package var start: UInt32
     /// The last epoch that the monitor examined.
-    public var last: UInt32
+    package var last: UInt32
     /// The purged snapshots, by epoch and pool.
-    public var purgedSnaps: CephMap<UInt32, CephMap<Int64, SnapIntervalSet>>
+    package var purgedSnaps: CephMap<UInt32, CephMap<Int64, SnapIntervalSet>>
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), start: UInt32 = 0, last: UInt32 = 0,
         purgedSnaps: CephMap<UInt32, CephMap<Int64, SnapIntervalSet>> = [:]
     ) {
@@ -25,14 +25,14 @@ public struct MMonGetPurgedSnapsReply: PaxosServiceMessage, Equatable {
 }
 
 extension MMonGetPurgedSnapsReply {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         start = try decoder.decode("start")
         last = try decoder.decode("last")
         purgedSnaps = try decoder.decode("purged_snaps")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.integer(start)
         encoder.integer(last)
@@ -42,5 +42,5 @@ extension MMonGetPurgedSnapsReply {
 }
 
 extension MMonGetPurgedSnapsReply: CustomStringConvertible {
-    public var description: String { "mon_get_purged_snaps_reply([\(start),\(last)])" }
+    package var description: String { "mon_get_purged_snaps_reply([\(start),\(last)])" }
 }

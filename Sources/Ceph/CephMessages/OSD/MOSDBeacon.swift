@@ -2,22 +2,22 @@ import CephEncoding
 import CephPlacement
 
 /// An OSD's periodic liveness report to the monitors, since Luminous (src/messages/MOSDBeacon.h).
-public struct MOSDBeacon: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.osdBeacon
-    public static let headVersion: UInt16 = 3
-    public static let compatVersion: UInt16 = 1
-    public static let access = MessageAccess.only(.osd, "osd", .execute)
+package struct MOSDBeacon: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.osdBeacon
+    package static let headVersion: UInt16 = 3
+    package static let compatVersion: UInt16 = 1
+    package static let access = MessageAccess.only(.osd, "osd", .execute)
 
-    public var paxos: PaxosServiceHeader
+    package var paxos: PaxosServiceHeader
     /// The PGs for which the OSD is primary.
-    public var pgs: [PGID]
+    package var pgs: [PGID]
     /// The lowest `last_epoch_clean` of ``pgs``. These PGs no longer need older osdmaps.
-    public var minLastEpochClean: UInt32
-    public var lastPurgedSnapsScrub: UTime
+    package var minLastEpochClean: UInt32
+    package var lastPurgedSnapsScrub: UTime
     /// The interval between the OSD's beacons, in seconds.
-    public var reportInterval: Int32
+    package var reportInterval: Int32
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), pgs: [PGID] = [], minLastEpochClean: UInt32 = 0,
         lastPurgedSnapsScrub: UTime = .zero, reportInterval: Int32 = 0
     ) {
@@ -30,7 +30,7 @@ public struct MOSDBeacon: PaxosServiceMessage, Equatable {
 }
 
 extension MOSDBeacon {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         pgs = try decoder.decode("pgs")
         minLastEpochClean = try decoder.decode("min_last_epoch_clean")
@@ -38,7 +38,7 @@ extension MOSDBeacon {
         reportInterval = version >= 3 ? try decoder.decode("osd_beacon_report_interval") : 0
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.encode(pgs)
         encoder.integer(minLastEpochClean)
@@ -49,7 +49,7 @@ extension MOSDBeacon {
 }
 
 extension MOSDBeacon: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         "osd_beacon(pgs \(pgs.streamText) lec \(minLastEpochClean)"
             + " last_purged_snaps_scrub \(lastPurgedSnapsScrub)"
             + " osd_beacon_report_interval \(reportInterval) v\(paxos.version))"

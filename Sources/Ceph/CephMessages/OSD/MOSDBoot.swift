@@ -1,23 +1,23 @@
 import CephEncoding
 
 /// An OSD's request to be marked up (src/messages/MOSDBoot.h).
-public struct MOSDBoot: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.osdBoot
-    public static let headVersion: UInt16 = 7
-    public static let compatVersion: UInt16 = 7
-    public static let access = MessageAccess.only(.osd, "osd", .execute)
+package struct MOSDBoot: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.osdBoot
+    package static let headVersion: UInt16 = 7
+    package static let compatVersion: UInt16 = 7
+    package static let access = MessageAccess.only(.osd, "osd", .execute)
 
-    public var paxos: PaxosServiceHeader
-    public var superblock: OSDSuperblock
-    public var heartbeatBackAddresses: EntityAddressVector
-    public var clusterAddresses: EntityAddressVector
+    package var paxos: PaxosServiceHeader
+    package var superblock: OSDSuperblock
+    package var heartbeatBackAddresses: EntityAddressVector
+    package var clusterAddresses: EntityAddressVector
     /// The epoch in which this OSD process was previously marked up; 0 if it never was.
-    public var bootEpoch: UInt32
-    public var heartbeatFrontAddresses: EntityAddressVector
-    public var metadata: CephMap<String, String>
-    public var features: UInt64
+    package var bootEpoch: UInt32
+    package var heartbeatFrontAddresses: EntityAddressVector
+    package var metadata: CephMap<String, String>
+    package var features: UInt64
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), superblock: OSDSuperblock = OSDSuperblock(),
         heartbeatBackAddresses: EntityAddressVector = EntityAddressVector(),
         clusterAddresses: EntityAddressVector = EntityAddressVector(), bootEpoch: UInt32 = 0,
@@ -36,7 +36,7 @@ public struct MOSDBoot: PaxosServiceMessage, Equatable {
 }
 
 extension MOSDBoot {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         superblock = try decoder.decode("sb")
         // Before Nautilus this was a single address, which the vector's decoder also accepts.
@@ -48,7 +48,7 @@ extension MOSDBoot {
         features = version >= 6 ? try decoder.decode("osd_features") : 0
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         let isNautilus = encoder.features.contains(.serverNautilus)
         encoder.encode(paxos)
         encoder.encode(superblock)
@@ -63,7 +63,7 @@ extension MOSDBoot {
 }
 
 extension MOSDBoot: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         "osd_boot(osd.\(superblock.whoami) booted \(bootEpoch) features \(features) v\(paxos.version))"
     }
 }

@@ -1,33 +1,33 @@
 import CephEncoding
 
 /// An OSD's report that another OSD has stopped responding, or has recovered (src/messages/MOSDFailure.h).
-public struct MOSDFailure: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.osdFailure
-    public static let headVersion: UInt16 = 4
-    public static let compatVersion: UInt16 = 4
-    public static let access = MessageAccess.only(.osd, "osd", .execute)
+package struct MOSDFailure: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.osdFailure
+    package static let headVersion: UInt16 = 4
+    package static let compatVersion: UInt16 = 4
+    package static let access = MessageAccess.only(.osd, "osd", .execute)
 
-    public struct Flags: OptionSet, Hashable, Sendable {
-        public let rawValue: UInt8
-        public init(rawValue: UInt8) { self.rawValue = rawValue }
+    package struct Flags: OptionSet, Hashable, Sendable {
+        package let rawValue: UInt8
+        package init(rawValue: UInt8) { self.rawValue = rawValue }
 
         /// The target has failed. Without this flag, the message cancels an earlier report.
-        public static let failed = Flags(rawValue: 1)
+        package static let failed = Flags(rawValue: 1)
         /// The target refused the connection, so no further reporters are needed.
-        public static let immediate = Flags(rawValue: 2)
+        package static let immediate = Flags(rawValue: 2)
     }
 
-    public var paxos: PaxosServiceHeader
-    public var fsid: CephUUID
-    public var targetOSD: Int32
-    public var targetAddresses: EntityAddressVector
+    package var paxos: PaxosServiceHeader
+    package var fsid: CephUUID
+    package var targetOSD: Int32
+    package var targetAddresses: EntityAddressVector
     /// The sender's osdmap epoch.
-    public var epoch: UInt32
-    public var flags: Flags
+    package var epoch: UInt32
+    package var flags: Flags
     /// The number of seconds since the target last responded.
-    public var failedFor: Int32
+    package var failedFor: Int32
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), fsid: CephUUID = .zero, targetOSD: Int32 = 0,
         targetAddresses: EntityAddressVector = EntityAddressVector(), epoch: UInt32 = 0,
         flags: Flags = [.failed], failedFor: Int32 = 0
@@ -43,7 +43,7 @@ public struct MOSDFailure: PaxosServiceMessage, Equatable {
 }
 
 extension MOSDFailure {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         fsid = try decoder.decode("fsid")
         if version < 4 {
@@ -59,7 +59,7 @@ extension MOSDFailure {
         failedFor = version >= 3 ? try decoder.decode("failed_for") : 0
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         let isNautilus = encoder.features.contains(.serverNautilus)
         encoder.encode(paxos)
         encoder.encode(fsid)
@@ -78,7 +78,7 @@ extension MOSDFailure {
 }
 
 extension MOSDFailure: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         let kind =
             (flags.contains(.failed) ? "failed " : "recovered ")
             + (flags.contains(.immediate) ? "immediate" : "timeout")

@@ -2,17 +2,17 @@ import CephEncoding
 import CephPlacement
 
 /// An OSD's report that its disk is nearly full, full, or no longer full (src/messages/MOSDFull.h).
-public struct MOSDFull: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.osdFull
-    public static let access = MessageAccess.only(.osd, "osd", .execute)
+package struct MOSDFull: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.osdFull
+    package static let access = MessageAccess.only(.osd, "osd", .execute)
 
-    public var paxos: PaxosServiceHeader
+    package var paxos: PaxosServiceHeader
     /// The sender's osdmap epoch.
-    public var mapEpoch: UInt32
+    package var mapEpoch: UInt32
     /// `CEPH_OSD_NEARFULL`, `_BACKFILLFULL`, `_FULL`, as in the map.
-    public var state: UInt32
+    package var state: UInt32
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), mapEpoch: UInt32 = 0, state: UInt32 = 0
     ) {
         self.paxos = paxos
@@ -22,13 +22,13 @@ public struct MOSDFull: PaxosServiceMessage, Equatable {
 }
 
 extension MOSDFull {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         mapEpoch = try decoder.decode("map_epoch")
         state = try decoder.decode("state")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.integer(mapEpoch)
         encoder.integer(state)
@@ -37,7 +37,7 @@ extension MOSDFull {
 }
 
 extension MOSDFull: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         "osd_full(e\(mapEpoch) \(OSDState(rawValue: state).names.joined(separator: ",")) v\(paxos.version))"
     }
 }

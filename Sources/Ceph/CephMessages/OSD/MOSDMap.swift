@@ -3,30 +3,30 @@ import CephPlacement
 import NIOCore
 
 /// Full and incremental osdmaps (src/messages/MOSDMap.h).
-public struct MOSDMap: CephMessage, Equatable {
-    public static let type = MessageType.osdMap
-    public static let headVersion: UInt16 = 4
-    public static let compatVersion: UInt16 = 3
-    public static let access = MessageAccess.nobody
+package struct MOSDMap: CephMessage, Equatable {
+    package static let type = MessageType.osdMap
+    package static let headVersion: UInt16 = 4
+    package static let compatVersion: UInt16 = 3
+    package static let access = MessageAccess.nobody
 
-    public var fsid: CephUUID
+    package var fsid: CephUUID
     /// The features with which ``maps`` and ``incrementalMaps`` were encoded. The maps are re-encoded for a
     /// peer that lacks a feature which affects the encoding.
-    public var encodeFeatures: CephFeatures
+    package var encodeFeatures: CephFeatures
     /// Encoded `OSDMap::Incremental`s by epoch.
-    public var incrementalMaps: CephMap<UInt32, ByteBuffer>
+    package var incrementalMaps: CephMap<UInt32, ByteBuffer>
     /// Encoded `OSDMap`s by epoch.
-    public var maps: CephMap<UInt32, ByteBuffer>
+    package var maps: CephMap<UInt32, ByteBuffer>
     /// The first and the last epoch that the sender has.
-    public var oldestMap: UInt32
-    public var newestMap: UInt32
+    package var oldestMap: UInt32
+    package var newestMap: UInt32
     /// The snapshots, by pool, that were removed in epochs that the sender has trimmed. Ceph 14.2 fills this
     /// field; 16.2 leaves it empty and ignores it.
-    public var gapRemovedSnaps: CephMap<Int64, SnapIntervalSet>
+    package var gapRemovedSnaps: CephMap<Int64, SnapIntervalSet>
     /// A cache of the maps as re-encoded for older peers, for a message that is sent to many peers.
-    public var forms: OSDMapForms?
+    package var forms: OSDMapForms?
 
-    public init(
+    package init(
         fsid: CephUUID = .zero, encodeFeatures: CephFeatures = [],
         incrementalMaps: CephMap<UInt32, ByteBuffer> = [:], maps: CephMap<UInt32, ByteBuffer> = [:],
         oldestMap: UInt32 = 0, newestMap: UInt32 = 0, gapRemovedSnaps: CephMap<Int64, SnapIntervalSet> = [:]
@@ -41,26 +41,26 @@ public struct MOSDMap: CephMessage, Equatable {
     }
 
     /// The first epoch in the message, or 0 if it is empty.
-    public var firstEpoch: UInt32 {
+    package var firstEpoch: UInt32 {
         [incrementalMaps.first?.key, maps.first?.key].compactMap(\.self).min() ?? 0
     }
 
     /// The last epoch in the message, or 0 if it is empty.
-    public var lastEpoch: UInt32 {
+    package var lastEpoch: UInt32 {
         [incrementalMaps.last?.key, maps.last?.key].compactMap(\.self).max() ?? 0
     }
 }
 
 extension MOSDMap {
     /// Whether two messages have the same contents. The ``forms`` cache is ignored.
-    public static func == (left: MOSDMap, right: MOSDMap) -> Bool {
+    package static func == (left: MOSDMap, right: MOSDMap) -> Bool {
         left.fsid == right.fsid && left.encodeFeatures == right.encodeFeatures
             && left.incrementalMaps == right.incrementalMaps && left.maps == right.maps
             && left.oldestMap == right.oldestMap && left.newestMap == right.newestMap
             && left.gapRemovedSnaps == right.gapRemovedSnaps
     }
 
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         fsid = try decoder.decode("fsid")
         encodeFeatures = decoder.features
         incrementalMaps = try decoder.decode("incremental_maps")
@@ -70,7 +70,7 @@ extension MOSDMap {
         gapRemovedSnaps = version >= 4 ? try decoder.decode("gap_removed_snaps") : [:]
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         let features = encoder.features
         let version = Self.version(for: features, encodedWith: encodeFeatures)
         encoder.encode(fsid)
@@ -141,7 +141,7 @@ extension MOSDMap {
 }
 
 extension MOSDMap: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         var text = "osd_map(\(firstEpoch)..\(lastEpoch)"
         if oldestMap != 0 || newestMap != 0 { text += " src has \(oldestMap)..\(newestMap)" }
         if !gapRemovedSnaps.isEmpty { text += " +gap_removed_snaps" }

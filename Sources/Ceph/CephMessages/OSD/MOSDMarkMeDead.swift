@@ -2,16 +2,16 @@ import CephEncoding
 
 /// An OSD's confirmation that it has stopped serving requests after being marked down
 /// (src/messages/MOSDMarkMeDead.h).
-public struct MOSDMarkMeDead: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.osdMarkMeDead
-    public static let access = MessageAccess.only(.osd, "osd", .execute)
+package struct MOSDMarkMeDead: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.osdMarkMeDead
+    package static let access = MessageAccess.only(.osd, "osd", .execute)
 
-    public var paxos: PaxosServiceHeader
-    public var fsid: CephUUID
-    public var targetOSD: Int32
-    public var epoch: UInt32
+    package var paxos: PaxosServiceHeader
+    package var fsid: CephUUID
+    package var targetOSD: Int32
+    package var epoch: UInt32
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), fsid: CephUUID = .zero, targetOSD: Int32 = 0,
         epoch: UInt32 = 0
     ) {
@@ -23,14 +23,14 @@ public struct MOSDMarkMeDead: PaxosServiceMessage, Equatable {
 }
 
 extension MOSDMarkMeDead {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         fsid = try decoder.decode("fsid")
         targetOSD = try decoder.decode("target_osd")
         epoch = try decoder.decode("epoch")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.encode(fsid)
         encoder.integer(targetOSD)
@@ -40,5 +40,5 @@ extension MOSDMarkMeDead {
 }
 
 extension MOSDMarkMeDead: CustomStringConvertible {
-    public var description: String { "MOSDMarkMeDead(osd.\(targetOSD), epoch \(epoch), fsid=\(fsid))" }
+    package var description: String { "MOSDMarkMeDead(osd.\(targetOSD), epoch \(epoch), fsid=\(fsid))" }
 }

@@ -1,24 +1,24 @@
 import CephEncoding
 
 /// An OSD's request to be marked down because it is shutting down (src/messages/MOSDMarkMeDown.h).
-public struct MOSDMarkMeDown: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.osdMarkMeDown
-    public static let headVersion: UInt16 = 4
-    public static let compatVersion: UInt16 = 3
-    public static let access = MessageAccess.only(.osd, "osd", .execute)
+package struct MOSDMarkMeDown: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.osdMarkMeDown
+    package static let headVersion: UInt16 = 4
+    package static let compatVersion: UInt16 = 3
+    package static let access = MessageAccess.only(.osd, "osd", .execute)
 
-    public var paxos: PaxosServiceHeader
-    public var fsid: CephUUID
-    public var targetOSD: Int32
-    public var targetAddresses: EntityAddressVector
+    package var paxos: PaxosServiceHeader
+    package var fsid: CephUUID
+    package var targetOSD: Int32
+    package var targetAddresses: EntityAddressVector
     /// The sender's osdmap epoch.
-    public var epoch: UInt32
+    package var epoch: UInt32
     /// Whether the OSD waits for an acknowledgment, which has the same message type.
-    public var requestAck: Bool
+    package var requestAck: Bool
     /// Whether the OSD guarantees that it serves no more requests.
-    public var downAndDead: Bool
+    package var downAndDead: Bool
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), fsid: CephUUID = .zero, targetOSD: Int32 = 0,
         targetAddresses: EntityAddressVector = EntityAddressVector(), epoch: UInt32 = 0,
         requestAck: Bool = false, downAndDead: Bool = false
@@ -34,7 +34,7 @@ public struct MOSDMarkMeDown: PaxosServiceMessage, Equatable {
 }
 
 extension MOSDMarkMeDown {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         fsid = try decoder.decode("fsid")
         if version < 3 {
@@ -50,7 +50,7 @@ extension MOSDMarkMeDown {
         downAndDead = version >= 4 ? try decoder.decode("down_and_dead") : false
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         let isNautilus = encoder.features.contains(.serverNautilus)
         encoder.encode(paxos)
         encoder.encode(fsid)
@@ -69,7 +69,7 @@ extension MOSDMarkMeDown {
 }
 
 extension MOSDMarkMeDown: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         "MOSDMarkMeDown(request_ack=\(requestAck ? 1 : 0), down_and_dead=\(downAndDead ? 1 : 0)"
             + ", osd.\(targetOSD), \(targetAddresses), fsid=\(fsid))"
     }

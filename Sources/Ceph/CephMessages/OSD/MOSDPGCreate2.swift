@@ -2,20 +2,20 @@ import CephEncoding
 import CephPlacement
 
 /// Instructs an OSD to create PGs (src/messages/MOSDPGCreate2.h).
-public struct MOSDPGCreate2: CephMessage, Equatable {
-    public static let type = MessageType.osdPGCreate2
-    public static let headVersion: UInt16 = 2
-    public static let compatVersion: UInt16 = 1
-    public static let access = MessageAccess.nobody
+package struct MOSDPGCreate2: CephMessage, Equatable {
+    package static let type = MessageType.osdPGCreate2
+    package static let headVersion: UInt16 = 2
+    package static let compatVersion: UInt16 = 1
+    package static let access = MessageAccess.nobody
 
     /// The osdmap epoch of the request.
-    public var epoch: UInt32
+    package var epoch: UInt32
     /// The creation epoch and time of each PG.
-    public var pgs: CephMap<ShardedPGID, Pair<UInt32, UTime>>
+    package var pgs: CephMap<ShardedPGID, Pair<UInt32, UTime>>
     /// The history and past intervals that each PG accumulated while it was waiting to be created.
-    public var pgExtra: CephMap<ShardedPGID, Pair<PGHistory, PastIntervals>>
+    package var pgExtra: CephMap<ShardedPGID, Pair<PGHistory, PastIntervals>>
 
-    public init(
+    package init(
         epoch: UInt32 = 0, pgs: CephMap<ShardedPGID, Pair<UInt32, UTime>> = [:],
         pgExtra: CephMap<ShardedPGID, Pair<PGHistory, PastIntervals>> = [:]
     ) {
@@ -26,13 +26,13 @@ public struct MOSDPGCreate2: CephMessage, Equatable {
 }
 
 extension MOSDPGCreate2 {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         epoch = try decoder.decode("epoch")
         pgs = try decoder.decode("pgs")
         pgExtra = version >= 2 ? try decoder.decode("pg_extra") : [:]
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.integer(epoch)
         encoder.encode(pgs)
         encoder.encode(pgExtra)
@@ -41,7 +41,7 @@ extension MOSDPGCreate2 {
 }
 
 extension MOSDPGCreate2: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         let all = pgs.map { "\($0.key)=\($0.value.first),\($0.value.second)" }
         return "pg_create2(e\(epoch) {\(all.joined(separator: ","))})"
     }

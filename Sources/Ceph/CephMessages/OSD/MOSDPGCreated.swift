@@ -3,14 +3,14 @@ import CephPlacement
 
 /// An OSD's report that it has created a PG, so the monitor can stop requesting it
 /// (src/messages/MOSDPGCreated.h).
-public struct MOSDPGCreated: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.osdPGCreated
-    public static let access = MessageAccess.only(.osd, "osd", .execute)
+package struct MOSDPGCreated: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.osdPGCreated
+    package static let access = MessageAccess.only(.osd, "osd", .execute)
 
-    public var paxos: PaxosServiceHeader
-    public var pgid: PGID
+    package var paxos: PaxosServiceHeader
+    package var pgid: PGID
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), pgid: PGID = PGID()
     ) {
         self.paxos = paxos
@@ -19,12 +19,12 @@ public struct MOSDPGCreated: PaxosServiceMessage, Equatable {
 }
 
 extension MOSDPGCreated {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         pgid = try decoder.decode("pgid")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.encode(pgid)
         return Self.current
@@ -32,5 +32,5 @@ extension MOSDPGCreated {
 }
 
 extension MOSDPGCreated: CustomStringConvertible {
-    public var description: String { "osd_pg_created(\(pgid))" }
+    package var description: String { "osd_pg_created(\(pgid))" }
 }

@@ -3,20 +3,20 @@ import CephPlacement
 
 /// An OSD's report on whether the two PGs of a merge are quiesced and ready
 /// (src/messages/MOSDPGReadyToMerge.h).
-public struct MOSDPGReadyToMerge: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.osdPGReadyToMerge
-    public static let access = MessageAccess.only(.osd, "osd", .execute)
+package struct MOSDPGReadyToMerge: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.osdPGReadyToMerge
+    package static let access = MessageAccess.only(.osd, "osd", .execute)
 
-    public var paxos: PaxosServiceHeader
+    package var paxos: PaxosServiceHeader
     /// The source PG, which is merged into the target.
-    public var pgid: PGID
-    public var sourceVersion: EVersion
-    public var targetVersion: EVersion
-    public var lastEpochStarted: UInt32
-    public var lastEpochClean: UInt32
-    public var isReady: Bool
+    package var pgid: PGID
+    package var sourceVersion: EVersion
+    package var targetVersion: EVersion
+    package var lastEpochStarted: UInt32
+    package var lastEpochClean: UInt32
+    package var isReady: Bool
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), pgid: PGID = PGID(),
         sourceVersion: EVersion = .zero, targetVersion: EVersion = .zero, lastEpochStarted: UInt32 = 0,
         lastEpochClean: UInt32 = 0, isReady: Bool = true
@@ -32,7 +32,7 @@ public struct MOSDPGReadyToMerge: PaxosServiceMessage, Equatable {
 }
 
 extension MOSDPGReadyToMerge {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         pgid = try decoder.decode("pgid")
         sourceVersion = try decoder.decode("source_version")
@@ -42,7 +42,7 @@ extension MOSDPGReadyToMerge {
         isReady = try decoder.decode("ready")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.encode(pgid)
         encoder.encode(sourceVersion)
@@ -55,7 +55,7 @@ extension MOSDPGReadyToMerge {
 }
 
 extension MOSDPGReadyToMerge: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         let ready = isReady ? " ready" : " NOT READY"
         return "osd_pg_ready_to_merge(\(pgid) sv \(sourceVersion) tv \(targetVersion)"
             + " les/c \(lastEpochStarted)/\(lastEpochClean)\(ready) v\(paxos.version))"

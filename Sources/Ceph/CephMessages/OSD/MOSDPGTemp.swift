@@ -3,21 +3,21 @@ import CephPlacement
 
 /// An OSD's request for pg_temp mappings, which temporarily override the acting set that CRUSH gives a PG
 /// (src/messages/MOSDPGTemp.h).
-public struct MOSDPGTemp: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.osdPGTemp
-    public static let headVersion: UInt16 = 2
-    public static let compatVersion: UInt16 = 1
-    public static let access = MessageAccess.only(.osd, "osd", .execute)
+package struct MOSDPGTemp: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.osdPGTemp
+    package static let headVersion: UInt16 = 2
+    package static let compatVersion: UInt16 = 1
+    package static let access = MessageAccess.only(.osd, "osd", .execute)
 
-    public var paxos: PaxosServiceHeader
+    package var paxos: PaxosServiceHeader
     /// The sender's osdmap epoch.
-    public var mapEpoch: UInt32
+    package var mapEpoch: UInt32
     /// The requested OSDs for each PG. An empty list removes the PG's pg_temp.
-    public var pgTemp: CephMap<PGID, [Int32]>
+    package var pgTemp: CephMap<PGID, [Int32]>
     /// Whether to apply the request even if it does not change the mapping.
-    public var forced: Bool
+    package var forced: Bool
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), mapEpoch: UInt32 = 0,
         pgTemp: CephMap<PGID, [Int32]> = [:], forced: Bool = false
     ) {
@@ -29,14 +29,14 @@ public struct MOSDPGTemp: PaxosServiceMessage, Equatable {
 }
 
 extension MOSDPGTemp {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         mapEpoch = try decoder.decode("map_epoch")
         pgTemp = try decoder.decode("pg_temp")
         forced = version >= 2 ? try decoder.decode("forced") : false
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.integer(mapEpoch)
         encoder.encode(pgTemp)
@@ -46,7 +46,7 @@ extension MOSDPGTemp {
 }
 
 extension MOSDPGTemp: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         "osd_pgtemp(e\(mapEpoch) {\(pgTemp.map { "\($0.key)=\($0.value.streamText)" }.joined(separator: ","))} v\(paxos.version))"
     }
 }

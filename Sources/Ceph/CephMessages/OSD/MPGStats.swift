@@ -3,22 +3,22 @@ import CephPlacement
 
 /// An OSD's statistics for its PGs and itself. They go to the manager, and before Luminous went to the
 /// monitors (src/messages/MPGStats.h).
-public struct MPGStats: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.pgStats
-    public static let headVersion: UInt16 = 2
-    public static let compatVersion: UInt16 = 1
-    public static let access = MessageAccess.only(.osd, "pg", .write)
+package struct MPGStats: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.pgStats
+    package static let headVersion: UInt16 = 2
+    package static let compatVersion: UInt16 = 1
+    package static let access = MessageAccess.only(.osd, "pg", .write)
 
-    public var paxos: PaxosServiceHeader
-    public var fsid: CephUUID
-    public var osdStat: OSDStat
-    public var pgStat: CephMap<PGID, PGStat>
-    public var epoch: UInt32
+    package var paxos: PaxosServiceHeader
+    package var fsid: CephUUID
+    package var osdStat: OSDStat
+    package var pgStat: CephMap<PGID, PGStat>
+    package var epoch: UInt32
     /// How long the sender has had the newest map: no longer used.
-    public var hadMapFor: UTime
-    public var poolStat: CephMap<Int64, StoreStatFS>
+    package var hadMapFor: UTime
+    package var poolStat: CephMap<Int64, StoreStatFS>
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), fsid: CephUUID = .zero,
         osdStat: OSDStat = OSDStat(), pgStat: CephMap<PGID, PGStat> = [:], epoch: UInt32 = 0,
         hadMapFor: UTime = .zero, poolStat: CephMap<Int64, StoreStatFS> = [:]
@@ -34,7 +34,7 @@ public struct MPGStats: PaxosServiceMessage, Equatable {
 }
 
 extension MPGStats {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         fsid = try decoder.decode("fsid")
         osdStat = try decoder.decode("osd_stat")
@@ -44,7 +44,7 @@ extension MPGStats {
         poolStat = version >= 2 ? try decoder.decode("pool_stat") : [:]
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.encode(fsid)
         encoder.encode(osdStat)
@@ -57,5 +57,5 @@ extension MPGStats {
 }
 
 extension MPGStats: CustomStringConvertible {
-    public var description: String { "pg_stats(\(pgStat.count) pgs seq \(osdStat.seq) v \(paxos.version))" }
+    package var description: String { "pg_stats(\(pgStat.count) pgs seq \(osdStat.seq) v \(paxos.version))" }
 }

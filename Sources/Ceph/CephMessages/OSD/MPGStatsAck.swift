@@ -2,14 +2,14 @@ import CephEncoding
 import CephPlacement
 
 /// The reply to ``MPGStats`` (src/messages/MPGStatsAck.h).
-public struct MPGStatsAck: CephMessage, Equatable {
-    public static let type = MessageType.pgStatsAck
-    public static let access = MessageAccess.nobody
+package struct MPGStatsAck: CephMessage, Equatable {
+    package static let type = MessageType.pgStatsAck
+    package static let access = MessageAccess.nobody
 
     /// The version and epoch of the statistics that were stored for each PG.
-    public var pgStat: CephMap<PGID, Pair<UInt64, UInt32>>
+    package var pgStat: CephMap<PGID, Pair<UInt64, UInt32>>
 
-    public init(
+    package init(
         pgStat: CephMap<PGID, Pair<UInt64, UInt32>> = [:]
     ) {
         self.pgStat = pgStat
@@ -17,11 +17,11 @@ public struct MPGStatsAck: CephMessage, Equatable {
 }
 
 extension MPGStatsAck {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         pgStat = try decoder.decode("pg_stat")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(pgStat)
         return Self.current
     }
@@ -32,5 +32,5 @@ extension MPGStatsAck: EnvelopeDescribed {
         "pg_stats_ack(\(pgStat.count) pgs tid \(tid))"
     }
 
-    public var description: String { described(tid: 0, source: .unknown) }
+    package var description: String { described(tid: 0, source: .unknown) }
 }

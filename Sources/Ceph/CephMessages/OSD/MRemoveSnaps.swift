@@ -1,15 +1,15 @@
 import CephEncoding
 
 /// An MDS's request to remove snapshots from its pools (src/messages/MRemoveSnaps.h).
-public struct MRemoveSnaps: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.removeSnaps
-    public static let access = MessageAccess.anyone(further: "`osd` `rw`, or the command `osd pool rmsnap`")
+package struct MRemoveSnaps: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.removeSnaps
+    package static let access = MessageAccess.anyone(further: "`osd` `rw`, or the command `osd pool rmsnap`")
 
-    public var paxos: PaxosServiceHeader
+    package var paxos: PaxosServiceHeader
     /// The snapshot ids, by pool.
-    public var snaps: CephMap<Int32, [UInt64]>
+    package var snaps: CephMap<Int32, [UInt64]>
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), snaps: CephMap<Int32, [UInt64]> = [:]
     ) {
         self.paxos = paxos
@@ -18,12 +18,12 @@ public struct MRemoveSnaps: PaxosServiceMessage, Equatable {
 }
 
 extension MRemoveSnaps {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         snaps = try decoder.decode("snaps")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.encode(snaps)
         return Self.current
@@ -31,7 +31,7 @@ extension MRemoveSnaps {
 }
 
 extension MRemoveSnaps: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         let pools = snaps.map {
             "\($0.key)=[\($0.value.map { String($0, radix: 16) }.joined(separator: ","))]"
         }

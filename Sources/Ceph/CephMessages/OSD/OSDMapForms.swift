@@ -4,7 +4,7 @@ import Synchronization
 
 /// Caches a message's maps as re-encoded for older peers, such as kernel clients. While the message is the
 /// newest, its maps are re-encoded only once for each set of features.
-public final class OSDMapForms: Sendable {
+package final class OSDMapForms: Sendable {
     typealias Form = (incrementalMaps: CephMap<UInt32, ByteBuffer>, maps: CephMap<UInt32, ByteBuffer>)
 
     private struct State {
@@ -17,7 +17,7 @@ public final class OSDMapForms: Sendable {
     private static let most = 4
     private let state = Mutex(State())
 
-    public init() {}
+    package init() {}
 
     func form(for features: CephFeatures, make: () -> Form) -> Form {
         if let known = state.withLock({ $0.known.first { $0.features == features } }) { return known.form }
@@ -33,5 +33,5 @@ public final class OSDMapForms: Sendable {
 
     /// Empties and disables the cache, because no memory budget accounts for it. A peer that takes the
     /// message later has the maps re-encoded again.
-    public func retire() { state.withLock { $0 = State(isRetired: true) } }
+    package func retire() { state.withLock { $0 = State(isRetired: true) } }
 }

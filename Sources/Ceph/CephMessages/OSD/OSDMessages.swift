@@ -1,6 +1,6 @@
 /// The messages between OSDs and monitors, including the osdmap updates that clients also receive.
-public enum OSDMessages {
-    public static let all: [any CephMessage.Type] = [
+package enum OSDMessages {
+    package static let all: [any CephMessage.Type] = [
         MMonGetPurgedSnaps.self, MMonGetPurgedSnapsReply.self, MOSDAlive.self, MOSDBeacon.self, MOSDBoot.self,
         MOSDFailure.self, MOSDFull.self, MOSDMap.self, MOSDMarkMeDead.self, MOSDMarkMeDown.self,
         MOSDPGCreate.self, MOSDPGCreate2.self, MOSDPGCreated.self, MOSDPGReadyToMerge.self, MOSDPGTemp.self,

@@ -5,42 +5,42 @@ import CephEncoding
 ///
 /// The encoding has an envelope since version 5, and only a version byte before. Since version 11 (20.2), the
 /// epochs of the OSD's maps are at the end, and the former fields for them are 0.
-public struct OSDSuperblock: Hashable, Sendable {
-    public var clusterFSID: CephUUID = .zero
-    public var osdFSID: CephUUID = .zero
+package struct OSDSuperblock: Hashable, Sendable {
+    package var clusterFSID: CephUUID = .zero
+    package var osdFSID: CephUUID = .zero
     /// The OSD's id.
-    public var whoami: Int32 = -1
-    public var currentEpoch: UInt32 = 0
+    package var whoami: Int32 = -1
+    package var currentEpoch: UInt32 = 0
     /// The oldest and newest osdmap epochs that the OSD has; 0 for none. To decide whether it has no maps,
     /// use ``hasMaps``.
-    public var oldestMap: UInt32 = 0
-    public var newestMap: UInt32 = 0
+    package var oldestMap: UInt32 = 0
+    package var newestMap: UInt32 = 0
     /// The gaps between the oldest and newest map, as first epoch and length.
-    public var missingMaps: CephMap<UInt32, UInt32> = [:]
-    public var weight: Double = 0
-    public var compatFeatures = CompatSet()
+    package var missingMaps: CephMap<UInt32, UInt32> = [:]
+    package var weight: Double = 0
+    package var compatFeatures = CompatSet()
     /// The OSD's last interval: it was mounted in epoch ``mounted``, and clean through this epoch.
-    public var cleanThrough: UInt32 = 0
-    public var mounted: UInt32 = 0
+    package var cleanThrough: UInt32 = 0
+    package var mounted: UInt32 = 0
     /// The last epoch for which the OSD has recorded the purged snapshots.
-    public var purgedSnapsLast: UInt32 = 0
-    public var lastPurgedSnapsScrub: UTime = .zero
+    package var purgedSnapsLast: UInt32 = 0
+    package var lastPurgedSnapsScrub: UTime = .zero
     /// The epoch before which nothing in the cluster needs osdmaps.
-    public var clusterTrimLowerBound: UInt32 = 0
-    public var unknownTail = UnknownTail.none
+    package var clusterTrimLowerBound: UInt32 = 0
+    package var unknownTail = UnknownTail.none
 
-    public init() {}
+    package init() {}
 
     /// Whether the OSD has any osdmap. An OSD without one is new, and any data it had is lost. Nil if a newer
     /// OSD may describe its maps in fields that this version cannot decode.
-    public var hasMaps: Bool? {
+    package var hasMaps: Bool? {
         if newestMap != 0 { return true }
         return unknownTail.isEmpty ? false : nil
     }
 }
 
 extension OSDSuperblock: CephCodable, TailKeeping {
-    public init(from decoder: inout CephDecoder) throws {
+    package init(from decoder: inout CephDecoder) throws {
         self = try decoder.versioned(upTo: 11, compatSince: 5, lengthSince: 5) { version, body in
             try OSDSuperblock(version: version, bodyFrom: &body)
         }
@@ -99,7 +99,7 @@ extension OSDSuperblock: CephCodable, TailKeeping {
         }
     }
 
-    public func encode(into encoder: inout CephEncoder) {
+    package func encode(into encoder: inout CephEncoder) {
         let hasRuns = encoder.level >= .tentacle
         encoder.versioned(hasRuns ? 11 : 10, compatible: 5, tail: unknownTail) { body in
             body.encode(clusterFSID)

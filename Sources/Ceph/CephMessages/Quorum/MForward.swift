@@ -3,25 +3,25 @@ import CephEncoding
 
 /// A client's message that a peon forwards to the leader, with the client's identity and caps for
 /// authorization (src/messages/MForward.h).
-public struct MForward: CephMessage {
-    public static let type = MessageType.forward
-    public static let headVersion: UInt16 = 4
-    public static let compatVersion: UInt16 = 4
-    public static let access = MessageAccess.members
+package struct MForward: CephMessage {
+    package static let type = MessageType.forward
+    package static let headVersion: UInt16 = 4
+    package static let compatVersion: UInt16 = 4
+    package static let access = MessageAccess.members
 
     /// The peon's id for the forwarded request, which ``MRoute`` echoes.
-    public var tid: UInt64
-    public var clientType: EntityType
-    public var clientAddresses: EntityAddressVector
+    package var tid: UInt64
+    package var clientType: EntityType
+    package var clientAddresses: EntityAddressVector
     /// The client's address as the peon sees it.
-    public var clientSocketAddress: EntityAddress
-    public var clientCaps: MonCap
+    package var clientSocketAddress: EntityAddress
+    package var clientCaps: MonCap
     /// The feature bits of the client's connection.
-    public var connectionFeatures: CephFeatures
-    public var entityName: AuthEntityName
-    public var message: EmbeddedMessage
+    package var connectionFeatures: CephFeatures
+    package var entityName: AuthEntityName
+    package var message: EmbeddedMessage
 
-    public init(
+    package init(
         tid: UInt64 = 0, clientType: EntityType = .client,
         clientAddresses: EntityAddressVector = EntityAddressVector(),
         clientSocketAddress: EntityAddress = EntityAddress(), clientCaps: MonCap = MonCap(),
@@ -40,7 +40,7 @@ public struct MForward: CephMessage {
 }
 
 extension MForward {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         tid = try decoder.decode("tid")
         if version < 4 {
             let client: EntityInstance = try decoder.decode("client")
@@ -60,7 +60,7 @@ extension MForward {
         entityName = version >= 3 ? try decoder.decode("entity_name") : AuthEntityName(clientType, "?")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         let isNautilus = encoder.features.contains(.serverNautilus)
         encoder.integer(tid)
         if isNautilus {
@@ -80,7 +80,7 @@ extension MForward {
 }
 
 extension MForward: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         "forward(\(message) caps \(clientCaps) tid \(tid) con_features \(connectionFeatures.rawValue))"
     }
 }

@@ -3,19 +3,19 @@ import CephEncoding
 import NIOCore
 
 /// One step of an election (src/messages/MMonElection.h).
-public struct MMonElection: CephMessage, Equatable {
-    public static let type = MessageType.monElection
-    public static let headVersion: UInt16 = 9
-    public static let compatVersion: UInt16 = 5
-    public static let access = MessageAccess.members
+package struct MMonElection: CephMessage, Equatable {
+    package static let type = MessageType.monElection
+    package static let headVersion: UInt16 = 9
+    package static let compatVersion: UInt16 = 5
+    package static let access = MessageAccess.members
 
-    public enum Op: Int32, CustomStringConvertible, Sendable {
+    package enum Op: Int32, CustomStringConvertible, Sendable {
         case propose = 1
         case ack = 2
         case nak = 3
         case victory = 4
 
-        public var description: String {
+        package var description: String {
             switch self {
             case .propose: "propose"
             case .ack: "ack"
@@ -25,32 +25,32 @@ public struct MMonElection: CephMessage, Equatable {
         }
     }
 
-    public var fsid: CephUUID
-    public var op: Op
+    package var fsid: CephUUID
+    package var op: Op
     /// The election epoch: odd while electing, even afterwards.
-    public var epoch: UInt32
+    package var epoch: UInt32
     /// The sender's monmap, encoded with all features.
-    public var monMap: ByteBuffer
+    package var monMap: ByteBuffer
     /// In ``Op/victory``: the ranks of the quorum.
-    public var quorum: CephSet<Int32>
+    package var quorum: CephSet<Int32>
     /// The sender's feature bits or, in ``Op/victory``, the bits that all quorum members have.
-    public var quorumFeatures: UInt64
+    package var quorumFeatures: UInt64
     /// Ceph writes 0 here and in ``defunctTwo``, and reads neither.
-    public var defunctOne: UInt64
-    public var defunctTwo: UInt64
+    package var defunctOne: UInt64
+    package var defunctTwo: UInt64
     /// In ``Op/nak``: the encoded features that the leader requires. In ``Op/victory``: the leader's commands. In
     /// ``Op/propose``, with the connectivity strategy: the candidate's scores at the start of the election.
-    public var sharing: ByteBuffer
-    public var monFeatures: MonFeatures
+    package var sharing: ByteBuffer
+    package var monFeatures: MonFeatures
     /// In ``Op/ack``: the peon's metadata.
-    public var metadata: CephMap<String, String>
-    public var monRelease: CephRelease
+    package var metadata: CephMap<String, String>
+    package var monRelease: CephRelease
     /// An encoded `ConnectionTracker` with the sender's connectivity scores.
-    public var scoring: ByteBuffer
+    package var scoring: ByteBuffer
     /// The sender's election strategy.
-    public var strategy: MonMap.ElectionStrategy
+    package var strategy: MonMap.ElectionStrategy
 
-    public init(
+    package init(
         fsid: CephUUID = .zero, op: Op = .propose, epoch: UInt32 = 0, monMap: ByteBuffer = ByteBuffer(),
         quorum: CephSet<Int32> = [], quorumFeatures: UInt64 = 0, defunctOne: UInt64 = 0,
         defunctTwo: UInt64 = 0,
@@ -77,7 +77,7 @@ public struct MMonElection: CephMessage, Equatable {
 }
 
 extension MMonElection {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         fsid = try decoder.decode("fsid")
         op = try decoder.operation()
         epoch = try decoder.decode("epoch")
@@ -94,7 +94,7 @@ extension MMonElection {
         strategy = version >= 9 ? MonMap.ElectionStrategy(rawValue: try decoder.decode("strategy")) : .classic
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(fsid)
         encoder.integer(op.rawValue)
         encoder.integer(epoch)
@@ -115,5 +115,5 @@ extension MMonElection {
 }
 
 extension MMonElection: CustomStringConvertible {
-    public var description: String { "election(\(fsid) \(op) rel \(monRelease.rawValue) e\(epoch))" }
+    package var description: String { "election(\(fsid) \(op) rel \(monRelease.rawValue) e\(epoch))" }
 }

@@ -2,17 +2,17 @@ import CephCluster
 import CephEncoding
 
 /// The usage of the sender's data directory, sent by monitors before Luminous (src/messages/MMonHealth.h).
-public struct MMonHealth: CephMessage, Equatable {
-    public static let type = MessageType.monHealth
-    public static let access = MessageAccess.nobody
+package struct MMonHealth: CephMessage, Equatable {
+    package static let type = MessageType.monHealth
+    package static let access = MessageAccess.nobody
 
-    public var epoch: UInt32
-    public var round: UInt64
-    public var serviceType: Int32
-    public var serviceOp: Int32
-    public var dataStats: DataStats
+    package var epoch: UInt32
+    package var round: UInt64
+    package var serviceType: Int32
+    package var serviceOp: Int32
+    package var dataStats: DataStats
 
-    public init(
+    package init(
         epoch: UInt32 = 0, round: UInt64 = 0, serviceType: Int32 = 0, serviceOp: Int32 = 0,
         dataStats: DataStats = DataStats()
     ) {
@@ -25,7 +25,7 @@ public struct MMonHealth: CephMessage, Equatable {
 }
 
 extension MMonHealth {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         epoch = try decoder.decode("epoch")
         round = try decoder.decode("round")
         serviceType = try decoder.decode("service_type")
@@ -33,7 +33,7 @@ extension MMonHealth {
         dataStats = try decoder.decode("data_stats")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.integer(epoch)
         encoder.integer(round)
         encoder.integer(serviceType)
@@ -44,5 +44,5 @@ extension MMonHealth {
 }
 
 extension MMonHealth: CustomStringConvertible {
-    public var description: String { "mon_health( e \(epoch) r \(round) )" }
+    package var description: String { "mon_health( e \(epoch) r \(round) )" }
 }

@@ -2,14 +2,14 @@ import CephCommon
 import CephEncoding
 
 /// A monitor's own health checks, reported to the leader (src/messages/MMonHealthChecks.h).
-public struct MMonHealthChecks: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.monHealthChecks
-    public static let access = MessageAccess.members
+package struct MMonHealthChecks: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.monHealthChecks
+    package static let access = MessageAccess.members
 
-    public var paxos: PaxosServiceHeader
-    public var healthChecks: HealthCheckMap
+    package var paxos: PaxosServiceHeader
+    package var healthChecks: HealthCheckMap
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), healthChecks: HealthCheckMap = HealthCheckMap()
     ) {
         self.paxos = paxos
@@ -18,12 +18,12 @@ public struct MMonHealthChecks: PaxosServiceMessage, Equatable {
 }
 
 extension MMonHealthChecks {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         healthChecks = try decoder.decode("health_checks")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.encodeAsPacific(healthChecks)
         return Self.current
@@ -31,5 +31,5 @@ extension MMonHealthChecks {
 }
 
 extension MMonHealthChecks: CustomStringConvertible {
-    public var description: String { "mon_health_checks(\(healthChecks.checks.count) checks)" }
+    package var description: String { "mon_health_checks(\(healthChecks.checks.count) checks)" }
 }

@@ -1,22 +1,22 @@
 import CephEncoding
 
 /// A monitor's request to be added to the monmap (src/messages/MMonJoin.h).
-public struct MMonJoin: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.monJoin
-    public static let headVersion: UInt16 = 3
-    public static let compatVersion: UInt16 = 2
-    public static let access = MessageAccess.only(.mon, "mon", .all)
+package struct MMonJoin: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.monJoin
+    package static let headVersion: UInt16 = 3
+    package static let compatVersion: UInt16 = 2
+    package static let access = MessageAccess.only(.mon, "mon", .all)
 
-    public var paxos: PaxosServiceHeader
-    public var fsid: CephUUID
-    public var name: String
-    public var addresses: EntityAddressVector
+    package var paxos: PaxosServiceHeader
+    package var fsid: CephUUID
+    package var name: String
+    package var addresses: EntityAddressVector
     /// The monitor's CRUSH location for stretch mode, as bucket names by bucket type.
-    public var crushLocation: CephMap<String, String>
+    package var crushLocation: CephMap<String, String>
     /// Whether ``crushLocation`` replaces what the monmap has.
-    public var forceLocation: Bool
+    package var forceLocation: Bool
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), fsid: CephUUID = .zero, name: String = "",
         addresses: EntityAddressVector = EntityAddressVector(), crushLocation: CephMap<String, String> = [:],
         forceLocation: Bool = false
@@ -31,7 +31,7 @@ public struct MMonJoin: PaxosServiceMessage, Equatable {
 }
 
 extension MMonJoin {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         fsid = try decoder.decode("fsid")
         name = try decoder.decode("name")
@@ -44,7 +44,7 @@ extension MMonJoin {
         forceLocation = version >= 3 ? try decoder.decode("force_loc") : false
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.encode(fsid)
         encoder.encode(name)
@@ -60,7 +60,7 @@ extension MMonJoin {
 }
 
 extension MMonJoin: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         "mon_join(\(name) \(addresses) \(crushLocation.streamText))"
     }
 }

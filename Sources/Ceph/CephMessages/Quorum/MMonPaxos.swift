@@ -2,13 +2,13 @@ import CephEncoding
 import NIOCore
 
 /// One step of Paxos between the leader and a peon (src/messages/MMonPaxos.h).
-public struct MMonPaxos: CephMessage, Equatable {
-    public static let type = MessageType.monPaxos
-    public static let headVersion: UInt16 = 4
-    public static let compatVersion: UInt16 = 3
-    public static let access = MessageAccess.members
+package struct MMonPaxos: CephMessage, Equatable {
+    package static let type = MessageType.monPaxos
+    package static let headVersion: UInt16 = 4
+    package static let compatVersion: UInt16 = 3
+    package static let access = MessageAccess.members
 
-    public enum Op: Int32, CustomStringConvertible, Sendable {
+    package enum Op: Int32, CustomStringConvertible, Sendable {
         /// From the leader: starts recovery with a new proposal number, and requests each peon's state.
         case collect = 1
         /// From a peon: the reply to `collect`, with its last committed version and any uncommitted value.
@@ -24,7 +24,7 @@ public struct MMonPaxos: CephMessage, Equatable {
         /// From a peon: acknowledges the lease.
         case leaseAck = 7
 
-        public var description: String {
+        package var description: String {
             switch self {
             case .collect: "collect"
             case .last: "last"
@@ -37,29 +37,29 @@ public struct MMonPaxos: CephMessage, Equatable {
         }
     }
 
-    public var op: Op
+    package var op: Op
     /// The election epoch in which the message was sent.
-    public var epoch: UInt32
-    public var firstCommitted: UInt64
-    public var lastCommitted: UInt64
+    package var epoch: UInt32
+    package var firstCommitted: UInt64
+    package var lastCommitted: UInt64
     /// Ceph uses this field only for logging.
-    public var pnFrom: UInt64
+    package var pnFrom: UInt64
     /// The proposal number.
-    public var pn: UInt64
+    package var pn: UInt64
     /// In ``Op/last``: the proposal number of the peon's uncommitted value; otherwise 0.
-    public var uncommittedPN: UInt64
+    package var uncommittedPN: UInt64
     /// The time at which the lease expires, by the leader's clock.
-    public var leaseTimestamp: UTime
-    public var sentTimestamp: UTime
+    package var leaseTimestamp: UTime
+    package var sentTimestamp: UTime
     /// The version whose full value is in ``latestValue``; 0 for none.
-    public var latestVersion: UInt64
-    public var latestValue: ByteBuffer
+    package var latestVersion: UInt64
+    package var latestValue: ByteBuffer
     /// Store transactions by version: proposed, committed, or shared with a monitor that lacks them.
-    public var values: CephMap<UInt64, ByteBuffer>
+    package var values: CephMap<UInt64, ByteBuffer>
     /// In ``Op/leaseAck``: the encoded feature map of the peon's sessions.
-    public var featureMap: ByteBuffer
+    package var featureMap: ByteBuffer
 
-    public init(
+    package init(
         op: Op = .collect, epoch: UInt32 = 0, firstCommitted: UInt64 = 0, lastCommitted: UInt64 = 0,
         pnFrom: UInt64 = 0, pn: UInt64 = 0, uncommittedPN: UInt64 = 0, leaseTimestamp: UTime = .zero,
         sentTimestamp: UTime = .zero, latestVersion: UInt64 = 0, latestValue: ByteBuffer = ByteBuffer(),
@@ -82,7 +82,7 @@ public struct MMonPaxos: CephMessage, Equatable {
 }
 
 extension MMonPaxos {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         // Before 0.58 each service had its own Paxos.
         try decoder.require(version, atLeast: 3)
         epoch = try decoder.decode("epoch")
@@ -100,7 +100,7 @@ extension MMonPaxos {
         featureMap = version >= 4 ? try decoder.decode("feature_map") : ByteBuffer()
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.integer(epoch)
         encoder.integer(op.rawValue)
         encoder.integer(firstCommitted)
@@ -119,7 +119,7 @@ extension MMonPaxos {
 }
 
 extension MMonPaxos: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         let latest = latestVersion == 0 ? "" : " latest \(latestVersion) (\(latestValue.readableBytes) bytes)"
         return "paxos(\(op) lc \(lastCommitted) fc \(firstCommitted) pn \(pn) opn \(uncommittedPN)\(latest))"
     }

@@ -3,27 +3,27 @@ import NIOCore
 
 /// A ping between monitors, which measures their connections for the connectivity election strategy
 /// (src/messages/MMonPing.h).
-public struct MMonPing: CephMessage, Equatable {
-    public static let type = MessageType.monPing
-    public static let access = MessageAccess.members
+package struct MMonPing: CephMessage, Equatable {
+    package static let type = MessageType.monPing
+    package static let access = MessageAccess.members
 
-    public enum Op: UInt8, CustomStringConvertible, Sendable {
+    package enum Op: UInt8, CustomStringConvertible, Sendable {
         case ping = 1
         case pingReply = 2
 
-        public var description: String { self == .ping ? "ping" : "ping_reply" }
+        package var description: String { self == .ping ? "ping" : "ping_reply" }
     }
 
-    public var op: Op
+    package var op: Op
     /// The time at which the ping was sent. A reply echoes it.
-    public var stamp: UTime
+    package var stamp: UTime
     /// An encoded `ConnectionTracker`.
-    public var tracker: ByteBuffer
+    package var tracker: ByteBuffer
     /// The size in bytes to which the message is padded with zeros, to detect a network that drops large
     /// packets.
-    public var minimumSize: UInt32
+    package var minimumSize: UInt32
 
-    public init(
+    package init(
         op: Op = .ping, stamp: UTime = .zero, tracker: ByteBuffer = ByteBuffer(), minimumSize: UInt32 = 0
     ) {
         self.op = op
@@ -34,7 +34,7 @@ public struct MMonPing: CephMessage, Equatable {
 }
 
 extension MMonPing {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         let start = decoder.offset
         op = try decoder.operation()
         stamp = try decoder.decode("stamp")
@@ -45,7 +45,7 @@ extension MMonPing {
         minimumSize = padding &+ UInt32(truncatingIfNeeded: size)
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         let written = encoder.bytesWritten { part in
             part.integer(op.rawValue)
             part.encode(stamp)
@@ -59,5 +59,5 @@ extension MMonPing {
 }
 
 extension MMonPing: CustomStringConvertible {
-    public var description: String { "mon_ping(\(op) stamp \(stamp))" }
+    package var description: String { "mon_ping(\(op) stamp \(stamp))" }
 }

@@ -3,13 +3,13 @@ import NIOCore
 
 /// A probe for other monitors, or the reply to one. A monitor probes before it joins a quorum or calls an
 /// election (src/messages/MMonProbe.h).
-public struct MMonProbe: CephMessage, Equatable {
-    public static let type = MessageType.monProbe
-    public static let headVersion: UInt16 = 8
-    public static let compatVersion: UInt16 = 5
-    public static let access = MessageAccess.monitors
+package struct MMonProbe: CephMessage, Equatable {
+    package static let type = MessageType.monProbe
+    package static let headVersion: UInt16 = 8
+    package static let compatVersion: UInt16 = 5
+    package static let access = MessageAccess.monitors
 
-    public enum Op: Int32, CustomStringConvertible, Sendable {
+    package enum Op: Int32, CustomStringConvertible, Sendable {
         case probe = 1
         case reply = 2
         case slurp = 3
@@ -17,7 +17,7 @@ public struct MMonProbe: CephMessage, Equatable {
         case data = 5
         case missingFeatures = 6
 
-        public var description: String {
+        package var description: String {
             switch self {
             case .probe: "probe"
             case .reply: "reply"
@@ -29,25 +29,25 @@ public struct MMonProbe: CephMessage, Equatable {
         }
     }
 
-    public var fsid: CephUUID
-    public var op: Op
+    package var fsid: CephUUID
+    package var op: Op
     /// The sender's name in the monmap.
-    public var name: String
+    package var name: String
     /// In ``Op/reply``: the ranks of the sender's quorum, if it is in one.
-    public var quorum: CephSet<Int32>
+    package var quorum: CephSet<Int32>
     /// In ``Op/reply``: the sender's monmap, encoded with all features.
-    public var monMap: ByteBuffer
+    package var monMap: ByteBuffer
     /// Whether the sender was ever in a quorum.
-    public var hasEverJoined: Bool
-    public var paxosFirstVersion: UInt64
-    public var paxosLastVersion: UInt64
+    package var hasEverJoined: Bool
+    package var paxosFirstVersion: UInt64
+    package var paxosLastVersion: UInt64
     /// The feature bits that a monitor needs to join the sender's quorum.
-    public var requiredFeatures: UInt64
-    public var monRelease: CephRelease
+    package var requiredFeatures: UInt64
+    package var monRelease: CephRelease
     /// The leader's rank; -1 if there is no leader.
-    public var leader: Int32
+    package var leader: Int32
 
-    public init(
+    package init(
         fsid: CephUUID = .zero, op: Op = .probe, name: String = "", quorum: CephSet<Int32> = [],
         monMap: ByteBuffer = ByteBuffer(), hasEverJoined: Bool = false, paxosFirstVersion: UInt64 = 0,
         paxosLastVersion: UInt64 = 0, requiredFeatures: UInt64 = 0, monRelease: CephRelease = .unknown,
@@ -68,7 +68,7 @@ public struct MMonProbe: CephMessage, Equatable {
 }
 
 extension MMonProbe {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         try decoder.require(version, atLeast: 5)
         fsid = try decoder.decode("fsid")
         op = try decoder.operation()
@@ -83,7 +83,7 @@ extension MMonProbe {
         leader = version >= 8 ? try decoder.decode("leader") : quorum.first ?? -1
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(fsid)
         encoder.integer(op.rawValue)
         encoder.encode(name)
@@ -100,7 +100,7 @@ extension MMonProbe {
 }
 
 extension MMonProbe: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         var text = "mon_probe(\(op) \(fsid) name \(name)"
         if !quorum.isEmpty { text += " quorum \(quorum.streamText)" }
         text += " leader \(leader)"

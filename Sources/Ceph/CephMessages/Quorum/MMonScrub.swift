@@ -2,30 +2,30 @@ import CephCluster
 import CephEncoding
 
 /// The leader's request for checksums of a peon's store, or the peon's result (src/messages/MMonScrub.h).
-public struct MMonScrub: CephMessage, Equatable {
-    public static let type = MessageType.monScrub
-    public static let headVersion: UInt16 = 2
-    public static let compatVersion: UInt16 = 2
-    public static let access = MessageAccess.members
+package struct MMonScrub: CephMessage, Equatable {
+    package static let type = MessageType.monScrub
+    package static let headVersion: UInt16 = 2
+    package static let compatVersion: UInt16 = 2
+    package static let access = MessageAccess.members
 
-    public enum Op: UInt8, CustomStringConvertible, Sendable {
+    package enum Op: UInt8, CustomStringConvertible, Sendable {
         case scrub = 1
         case result = 2
 
-        public var description: String { self == .scrub ? "scrub" : "result" }
+        package var description: String { self == .scrub ? "scrub" : "result" }
     }
 
-    public var op: Op
+    package var op: Op
     /// The Paxos version whose state is compared.
-    public var version: UInt64
+    package var version: UInt64
     /// In ``Op/result``: the peon's checksums and key counts.
-    public var result: ScrubResult
+    package var result: ScrubResult
     /// The number of keys to read in this step; -1 for all.
-    public var keyCount: Int32
+    package var keyCount: Int32
     /// The prefix and key after which to begin; in a result, the last ones read.
-    public var key: Pair<String, String>
+    package var key: Pair<String, String>
 
-    public init(
+    package init(
         op: Op = .scrub, version: UInt64 = 0, result: ScrubResult = ScrubResult(), keyCount: Int32 = -1,
         key: Pair<String, String> = Pair("", "")
     ) {
@@ -38,7 +38,7 @@ public struct MMonScrub: CephMessage, Equatable {
 }
 
 extension MMonScrub {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         op = try decoder.operation()
         self.version = try decoder.decode("version")
         result = try decoder.decode("result")
@@ -46,7 +46,7 @@ extension MMonScrub {
         key = try decoder.decode("key")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.integer(op.rawValue)
         encoder.integer(version)
         encoder.encode(result)
@@ -57,7 +57,7 @@ extension MMonScrub {
 }
 
 extension MMonScrub: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         let found = op == .result ? " \(result)" : ""
         return "mon_scrub(\(op) v \(version)\(found) num_keys \(keyCount) key (\(key.first),\(key.second)))"
     }

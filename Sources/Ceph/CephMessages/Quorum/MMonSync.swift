@@ -3,13 +3,13 @@ import NIOCore
 
 /// One step of a store synchronization, in which a monitor copies another monitor's store
 /// (src/messages/MMonSync.h).
-public struct MMonSync: CephMessage, Equatable {
-    public static let type = MessageType.monSync
-    public static let headVersion: UInt16 = 2
-    public static let compatVersion: UInt16 = 2
-    public static let access = MessageAccess.monitors
+package struct MMonSync: CephMessage, Equatable {
+    package static let type = MessageType.monSync
+    package static let headVersion: UInt16 = 2
+    package static let compatVersion: UInt16 = 2
+    package static let access = MessageAccess.monitors
 
-    public enum Op: UInt32, CustomStringConvertible, Sendable {
+    package enum Op: UInt32, CustomStringConvertible, Sendable {
         /// From the requester: starts a sync of the entire store.
         case getCookieFull = 1
         /// From the requester: starts a sync of only the recent Paxos versions.
@@ -22,7 +22,7 @@ public struct MMonSync: CephMessage, Equatable {
         /// From the provider: the cookie is unknown, or the provider cannot serve the sync.
         case noCookie = 8
 
-        public var description: String {
+        package var description: String {
             switch self {
             case .getCookieFull: "get_cookie_full"
             case .getCookieRecent: "get_cookie_recent"
@@ -35,19 +35,19 @@ public struct MMonSync: CephMessage, Equatable {
         }
     }
 
-    public var op: Op
+    package var op: Op
     /// The id of this sync, chosen by the provider.
-    public var cookie: UInt64
+    package var cookie: UInt64
     /// The Paxos version that the data copied so far corresponds to.
-    public var lastCommitted: UInt64
+    package var lastCommitted: UInt64
     /// Prefix and key of the last key in ``chunk``.
-    public var lastKey: Pair<String, String>
+    package var lastKey: Pair<String, String>
     /// An encoded store transaction that puts the keys.
-    public var chunk: ByteBuffer
+    package var chunk: ByteBuffer
     /// No longer used.
-    public var replyTo: EntityInstance
+    package var replyTo: EntityInstance
 
-    public init(
+    package init(
         op: Op = .getCookieFull, cookie: UInt64 = 0, lastCommitted: UInt64 = 0,
         lastKey: Pair<String, String> = Pair("", ""), chunk: ByteBuffer = ByteBuffer(),
         replyTo: EntityInstance = EntityInstance()
@@ -62,7 +62,7 @@ public struct MMonSync: CephMessage, Equatable {
 }
 
 extension MMonSync {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         try decoder.require(version, atLeast: 2)
         op = try decoder.operation()
         cookie = try decoder.decode("cookie")
@@ -72,7 +72,7 @@ extension MMonSync {
         replyTo = try decoder.decode("reply_to")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.integer(op.rawValue)
         encoder.integer(cookie)
         encoder.integer(lastCommitted)
@@ -84,7 +84,7 @@ extension MMonSync {
 }
 
 extension MMonSync: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         var text = "mon_sync(\(op)"
         if cookie != 0 { text += " cookie \(cookie)" }
         if lastCommitted > 0 { text += " lc \(lastCommitted)" }

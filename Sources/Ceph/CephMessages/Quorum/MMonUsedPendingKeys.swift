@@ -3,14 +3,14 @@ import CephEncoding
 
 /// A peon's report to the leader of clients that have used their pending keys, which then replace their old
 /// keys (src/messages/MMonUsedPendingKeys.h); since 17.2.
-public struct MMonUsedPendingKeys: PaxosServiceMessage, Equatable {
-    public static let type = MessageType.monUsedPendingKeys
-    public static let access = MessageAccess.members
+package struct MMonUsedPendingKeys: PaxosServiceMessage, Equatable {
+    package static let type = MessageType.monUsedPendingKeys
+    package static let access = MessageAccess.members
 
-    public var paxos: PaxosServiceHeader
-    public var keys: CephMap<AuthEntityName, CryptoKey>
+    package var paxos: PaxosServiceHeader
+    package var keys: CephMap<AuthEntityName, CryptoKey>
 
-    public init(
+    package init(
         paxos: PaxosServiceHeader = PaxosServiceHeader(), keys: CephMap<AuthEntityName, CryptoKey> = [:]
     ) {
         self.paxos = paxos
@@ -19,12 +19,12 @@ public struct MMonUsedPendingKeys: PaxosServiceMessage, Equatable {
 }
 
 extension MMonUsedPendingKeys {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         paxos = try PaxosServiceHeader(from: &decoder)
         keys = try decoder.decode("used_pending_keys")
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
         encoder.encode(keys)
         return Self.current
@@ -32,5 +32,5 @@ extension MMonUsedPendingKeys {
 }
 
 extension MMonUsedPendingKeys: CustomStringConvertible {
-    public var description: String { "used_pending_keys(\(keys.count) keys)" }
+    package var description: String { "used_pending_keys(\(keys.count) keys)" }
 }

@@ -1,20 +1,20 @@
 import CephEncoding
 
 /// The leader's reply to a forwarded message, which the peon relays to its client (src/messages/MRoute.h).
-public struct MRoute: CephMessage {
-    public static let type = MessageType.route
-    public static let headVersion: UInt16 = 3
-    public static let compatVersion: UInt16 = 3
-    public static let access = MessageAccess.members
+package struct MRoute: CephMessage {
+    package static let type = MessageType.route
+    package static let headVersion: UInt16 = 3
+    package static let compatVersion: UInt16 = 3
+    package static let access = MessageAccess.members
 
     /// The peon's id for the forwarded request; 0 if this message does not reply to one.
-    public var sessionMonTid: UInt64
+    package var sessionMonTid: UInt64
     /// The reply for the client; nil if there is no reply.
-    public var message: EmbeddedMessage?
+    package var message: EmbeddedMessage?
     /// The first epoch of the osdmaps that the peon should send to the client; 0 for none.
-    public var sendOSDMapFirst: UInt32
+    package var sendOSDMapFirst: UInt32
 
-    public init(sessionMonTid: UInt64 = 0, message: EmbeddedMessage? = nil, sendOSDMapFirst: UInt32 = 0) {
+    package init(sessionMonTid: UInt64 = 0, message: EmbeddedMessage? = nil, sendOSDMapFirst: UInt32 = 0) {
         self.sessionMonTid = sessionMonTid
         self.message = message
         self.sendOSDMapFirst = sendOSDMapFirst
@@ -22,7 +22,7 @@ public struct MRoute: CephMessage {
 }
 
 extension MRoute {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         sessionMonTid = try decoder.decode("session_mon_tid")
         // Skip the destination, which is no longer used.
         _ = try decoder.decode("dest", as: EntityInstance.self)
@@ -32,7 +32,7 @@ extension MRoute {
         sendOSDMapFirst = version >= 3 ? try decoder.decode("send_osdmap_first") : 0
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.integer(sessionMonTid)
         encoder.encode(EntityInstance())
         encoder.encode(message != nil)
@@ -43,7 +43,7 @@ extension MRoute {
 }
 
 extension MRoute: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         var text = message.map { "route(\($0)" } ?? "route(no-reply"
         if sendOSDMapFirst != 0 { text += " send_osdmap_first \(sendOSDMapFirst)" }
         return text + (sessionMonTid != 0 ? " tid \(sessionMonTid))" : " tid (none)")

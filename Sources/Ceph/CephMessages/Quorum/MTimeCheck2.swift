@@ -2,22 +2,22 @@ import CephEncoding
 
 /// One step of a clock skew check, in which the leader compares the peons' clocks with its own
 /// (src/messages/MTimeCheck2.h).
-public struct MTimeCheck2: TimeCheckMessage, Equatable {
-    public static let type = MessageType.timeCheck2
-    public static let access = MessageAccess.members
+package struct MTimeCheck2: TimeCheckMessage, Equatable {
+    package static let type = MessageType.timeCheck2
+    package static let access = MessageAccess.members
 
-    public var op: TimeCheckOperation
+    package var op: TimeCheckOperation
     /// The election epoch.
-    public var epoch: UInt64
-    public var round: UInt64
+    package var epoch: UInt64
+    package var round: UInt64
     /// In a pong: the peon's clock.
-    public var timestamp: UTime
+    package var timestamp: UTime
     /// In a report: the clock skews in seconds, by rank.
-    public var skews: CephMap<Int32, Double>
+    package var skews: CephMap<Int32, Double>
     /// In a report: the latencies in seconds, by rank.
-    public var latencies: CephMap<Int32, Double>
+    package var latencies: CephMap<Int32, Double>
 
-    public init(
+    package init(
         op: TimeCheckOperation = .ping, epoch: UInt64 = 0, round: UInt64 = 0, timestamp: UTime = .zero,
         skews: CephMap<Int32, Double> = [:], latencies: CephMap<Int32, Double> = [:]
     ) {

@@ -2,7 +2,7 @@ import CephEncoding
 
 /// The fields shared by ``MTimeCheck2`` and ``MTimeCheck``, with which the leader compares the peons' clocks
 /// with its own.
-public protocol TimeCheckMessage: CephMessage, CustomStringConvertible {
+package protocol TimeCheckMessage: CephMessage, CustomStringConvertible {
     /// The type that identifies a monitor in a report.
     associatedtype Peer: CephCodable & CephOrdered & Hashable & Sendable
 
@@ -22,12 +22,12 @@ public protocol TimeCheckMessage: CephMessage, CustomStringConvertible {
         latencies: CephMap<Peer, Double>)
 }
 
-public enum TimeCheckOperation: Int32, CustomStringConvertible, Sendable {
+package enum TimeCheckOperation: Int32, CustomStringConvertible, Sendable {
     case ping = 1
     case pong = 2
     case report = 3
 
-    public var description: String {
+    package var description: String {
         switch self {
         case .ping: "ping"
         case .pong: "pong"
@@ -37,14 +37,14 @@ public enum TimeCheckOperation: Int32, CustomStringConvertible, Sendable {
 }
 
 extension TimeCheckMessage {
-    public init(from decoder: inout CephDecoder, version: UInt16) throws {
+    package init(from decoder: inout CephDecoder, version: UInt16) throws {
         self.init(
             op: try decoder.operation(), epoch: try decoder.decode("epoch"),
             round: try decoder.decode("round"), timestamp: try decoder.decode("timestamp"),
             skews: try decoder.decode("skews"), latencies: try decoder.decode("latencies"))
     }
 
-    public func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
+    package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.integer(op.rawValue)
         encoder.integer(epoch)
         encoder.integer(round)
@@ -54,7 +54,7 @@ extension TimeCheckMessage {
         return Self.current
     }
 
-    public var description: String {
+    package var description: String {
         var text = "time_check( \(op) e \(epoch) r \(round)"
         if op == .pong { text += " ts \(timestamp)" }
         if op == .report { text += " #skews \(skews.count) #latencies \(latencies.count)" }

@@ -6,11 +6,11 @@ import Synchronization
 ///
 /// A message that would exceed the limit waits, and its socket is not read. One that is larger than the limit
 /// is admitted when it is the only one (src/common/Throttle.cc).
-public final class MessageThrottle: Sendable {
-    public let name: String
-    public let maximumBytes: Int
+package final class MessageThrottle: Sendable {
+    package let name: String
+    package let maximumBytes: Int
     /// 0 for no limit.
-    public let maximumMessages: Int
+    package let maximumMessages: Int
     private let state = NIOLockedValueBox(State())
 
     private struct State: Sendable {
@@ -38,14 +38,14 @@ public final class MessageThrottle: Sendable {
         var waited = Duration.zero
     }
 
-    public init(name: String, maximumBytes: Int, maximumMessages: Int = 0) {
+    package init(name: String, maximumBytes: Int, maximumMessages: Int = 0) {
         self.name = name
         self.maximumBytes = maximumBytes
         self.maximumMessages = maximumMessages
     }
 
     /// The capacity currently reserved.
-    public var current: (bytes: Int, messages: Int) { state.withLockedValue { ($0.bytes, $0.messages) } }
+    package var current: (bytes: Int, messages: Int) { state.withLockedValue { ($0.bytes, $0.messages) } }
 
     var totals: Totals { state.withLockedValue { $0.totals } }
 
@@ -95,13 +95,13 @@ public final class MessageThrottle: Sendable {
 }
 
 /// The throttle capacity reserved for one message, released when the reservation is deinitialized.
-public final class MessageReservation: Sendable {
+package final class MessageReservation: Sendable {
     private let throttles: ArraySlice<MessageThrottle>
     /// The throttle that counts messages until they are handed over.
     private let dispatch: MessageThrottle?
     private let isHandedOver = Atomic(false)
     /// The size of the message; 0 if no throttle counts it.
-    public let bytes: Int
+    package let bytes: Int
 
     init(_ throttles: ArraySlice<MessageThrottle>, dispatch: MessageThrottle?, _ bytes: Int) {
         self.throttles = throttles
@@ -111,7 +111,7 @@ public final class MessageReservation: Sendable {
 
     /// Releases the dispatch throttle once the message has reached its handler. The message then counts only against
     /// its sender and its sender's type, so waiting requests do not block other peers.
-    public func handedOver() {
+    package func handedOver() {
         if !isHandedOver.exchange(true, ordering: .acquiringAndReleasing) { dispatch?.give(bytes) }
     }
 

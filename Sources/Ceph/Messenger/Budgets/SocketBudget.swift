@@ -2,25 +2,25 @@ import NIOConcurrencyHelpers
 import NIOCore
 
 /// Limits for incoming connections.
-public struct SocketLimits: Hashable, Sendable {
+package struct SocketLimits: Hashable, Sendable {
     /// The maximum number of unauthenticated peers. At the limit a new peer evicts the oldest; a legitimate peer
     /// authenticates within milliseconds.
-    public var unauthenticated: Int
+    package var unauthenticated: Int
     /// The number of additional unauthenticated peers that are never evicted, as long as they send no more than
     /// authentication requires.
     ///
     /// After a network failure thousands of legitimate peers reconnect at once, slowly. Without these slots they would
     /// evict each other before any had authenticated.
-    public var protectedUnauthenticated = 0
+    package var protectedUnauthenticated = 0
     /// The number of bytes that an unauthenticated peer may send.
-    public var unauthenticatedBytes: Int
+    package var unauthenticatedBytes: Int
     /// The maximum number of authenticated peers. Monitors are accepted above this limit.
-    public var peers: Int
+    package var peers: Int
 
     /// The number of bytes after which an unauthenticated peer loses its protection from eviction.
     static let protectedBytes = 8 << 10
 
-    public init(unauthenticated: Int = 512, unauthenticatedBytes: Int = 256 << 10, peers: Int = 100_000) {
+    package init(unauthenticated: Int = 512, unauthenticatedBytes: Int = 256 << 10, peers: Int = 100_000) {
         self.unauthenticated = unauthenticated
         self.unauthenticatedBytes = unauthenticatedBytes
         self.peers = peers

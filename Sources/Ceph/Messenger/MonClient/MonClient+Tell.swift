@@ -22,7 +22,7 @@ extension MonClient {
     ///     ``connect()``.
     ///   - json: `{"prefix": "perf dump"}`
     /// - Throws: ``MonClientError``
-    public func tell(
+    package func tell(
         _ type: EntityType, at addresses: EntityAddressVector, _ json: String,
         input: ByteBuffer = ByteBuffer()
     ) async throws -> MonClientReply {
@@ -101,7 +101,7 @@ extension MonClient {
     // MARK: subscriptions
 
     /// Records that a subscription is current up to `version`, so that the next monitor resumes after it.
-    public func received(_ subscription: String, upTo version: UInt64) {
+    package func received(_ subscription: String, upTo version: UInt64) {
         state.withLockedValue { $0.subscriptions[subscription]?.start = version &+ 1 }
     }
 }

@@ -10,8 +10,8 @@ import NIOCore
 /// When it loses its monitor it finds another one and repeats unanswered commands, so no command is lost while
 /// the client runs. If the lost monitor had already executed the command, it is executed twice, as with Ceph's
 /// own client (src/mon/MonClient.cc).
-public final class MonClient: Sendable {
-    public typealias Completion = @Sendable (Result<MonClientReply, MonClientError>) -> Void
+package final class MonClient: Sendable {
+    package typealias Completion = @Sendable (Result<MonClientReply, MonClientError>) -> Void
 
     let configuration: MonClientConfiguration
     let auth: KeyringAuthClient
@@ -58,7 +58,7 @@ public final class MonClient: Sendable {
     }
 
     /// - Parameter group: the event loops for the sockets.
-    public init(group: any EventLoopGroup, configuration: MonClientConfiguration) {
+    package init(group: any EventLoopGroup, configuration: MonClientConfiguration) {
         self.configuration = configuration
         loop = group.next()
         auth = KeyringAuthClient(
@@ -78,7 +78,7 @@ public final class MonClient: Sendable {
     }
 
     /// Creates a client, and waits until a monitor has accepted it.
-    public static func connected(
+    package static func connected(
         _ configuration: MonClientConfiguration, _ group: any EventLoopGroup
     ) async throws -> MonClient {
         let client = MonClient(group: group, configuration: configuration)
@@ -89,16 +89,16 @@ public final class MonClient: Sendable {
     var messenger: Messenger? { messengerBox.withLockedValue { $0 } }
 
     /// The newest monmap that was received.
-    public var monMap: MonMap? { state.withLockedValue { $0.monMap } }
+    package var monMap: MonMap? { state.withLockedValue { $0.monMap } }
     /// The connection with the current monitor; nil while the client looks for one.
-    public var connection: Connection? { state.withLockedValue { $0.phase == .open ? $0.connection : nil } }
+    package var connection: Connection? { state.withLockedValue { $0.phase == .open ? $0.connection : nil } }
     /// The global id that the monitors gave this client; 0 before that.
-    public var globalID: UInt64 { auth.globalID }
+    package var globalID: UInt64 { auth.globalID }
 
     // MARK: commands
 
     /// Waits until a monitor has accepted this client and has sent its monmap.
-    public func connect() async throws {
+    package func connect() async throws {
         try await withCheckedThrowingContinuation { (continuation: CheckedContinuation<Void, any Error>) in
             whenOpen { continuation.resume(with: $0.mapError { $0 as any Error }) }
         }
@@ -108,7 +108,7 @@ public final class MonClient: Sendable {
     /// - Parameters:
     ///   - json: `{"prefix": "status", "format": "json"}`
     ///   - input: the data that `ceph -i` sends.
-    public func command(_ json: String, input: ByteBuffer = ByteBuffer()) async throws -> MonClientReply {
+    package func command(_ json: String, input: ByteBuffer = ByteBuffer()) async throws -> MonClientReply {
         try await withCheckedThrowingContinuation {
             (continuation: CheckedContinuation<MonClientReply, any Error>) in
             command(json, input: input) { continuation.resume(with: $0.mapError { $0 as any Error }) }
@@ -117,7 +117,7 @@ public final class MonClient: Sendable {
 
     /// Sends a command without suspending a task.
     /// - Parameter completion: called once, on the connection's event loop, which it must not block.
-    public func command(
+    package func command(
         _ json: String, input: ByteBuffer = ByteBuffer(), completion: @escaping Completion
     ) {
         let pending = Pending(command: [json], input: input, completion: completion)
@@ -144,7 +144,7 @@ public final class MonClient: Sendable {
     }
 
     /// Shuts the client down. Unanswered commands fail.
-    public func shutdown() async {
+    package func shutdown() async {
         fail(.shutDown, isFinal: true)
         await messenger?.shutdown()
         messengerBox.withLockedValue { $0 = nil }

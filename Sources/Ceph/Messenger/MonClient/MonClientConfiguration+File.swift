@@ -14,7 +14,7 @@ extension MonClientConfiguration {
     ///   - cluster: the value of `$cluster` in file names.
     ///   - overrides: options that take precedence over the file's, such as those of a command line.
     /// - Throws: ``ClusterFileError`` if the file, its monitors or the key are missing.
-    public init(
+    package init(
         file path: String?, name: String = "client.admin", cluster: String = "ceph",
         overrides: [(name: String, value: String)] = []
     ) throws {
@@ -51,7 +51,7 @@ extension MonClientConfiguration {
 
     /// Reads the options that a `ceph.conf` sets for one entity.
     /// - Throws: ``ClusterFileError``
-    public static func options(
+    package static func options(
         file path: String?, of name: AuthEntityName, cluster: String, isDaemon: Bool
     ) throws -> MonitorOptions {
         var options = MonitorOptions(
@@ -132,7 +132,7 @@ extension MonClientConfiguration {
 }
 
 /// The reason why a `ceph.conf` is not enough to reach its cluster.
-public struct ClusterFileError: Error, CustomStringConvertible {
-    public let description: String
+package struct ClusterFileError: Error, CustomStringConvertible {
+    package let description: String
     init(_ description: String) { self.description = description }
 }

@@ -5,33 +5,33 @@ import CephMessages
 import NIOCore
 
 /// The monitors, identity and timeouts of a ``MonClient``.
-public struct MonClientConfiguration: Sendable {
+package struct MonClientConfiguration: Sendable {
     /// One vector for each monitor; `MonHost` reads them from `mon_host`. A monmap replaces them once there
     /// is one.
-    public var monitors: [EntityAddressVector]
-    public var name: AuthEntityName
-    public var keyring: KeyRing
+    package var monitors: [EntityAddressVector]
+    package var name: AuthEntityName
+    package var keyring: KeyRing
     /// Authentication methods and connection modes, best first.
-    public var policy = AuthPolicy(ownType: .client)
+    package var policy = AuthPolicy(ownType: .client)
     /// Uses only addresses of this protocol. nil takes the best that a monitor has.
-    public var onlyKind: EntityAddress.Kind?
+    package var onlyKind: EntityAddress.Kind?
     /// `mon_client_hunt_interval`: how long one monitor has to accept this client. Each attempt that times
     /// out gives the next one half as much time again, up to ten times as much, because monitors may be busy
     /// with many clients.
-    public var huntInterval: TimeAmount = .seconds(3)
+    package var huntInterval: TimeAmount = .seconds(3)
     /// See ``MessengerConfiguration/readyTimeout``.
-    public var readyTimeout: TimeAmount = .seconds(10)
+    package var readyTimeout: TimeAmount = .seconds(10)
     /// The pause between rounds in which no monitor could be reached.
-    public var huntPause: TimeAmount = .milliseconds(100)
+    package var huntPause: TimeAmount = .milliseconds(100)
     /// `mon_client_ping_interval` and `mon_client_ping_timeout`.
-    public var pingInterval: TimeAmount = .seconds(10)
-    public var pingTimeout: TimeAmount = .seconds(30)
+    package var pingInterval: TimeAmount = .seconds(10)
+    package var pingTimeout: TimeAmount = .seconds(30)
     /// The services for which the client requests tickets.
-    public var services: [EntityType] = [.mon, .osd, .mgr]
+    package var services: [EntityType] = [.mon, .osd, .mgr]
     /// Subscriptions besides the monmap.
-    public var subscriptions: CephMap<String, MMonSubscribe.Item> = [:]
+    package var subscriptions: CephMap<String, MMonSubscribe.Item> = [:]
     /// Gets every message that the client does not handle itself, such as maps and log lines.
-    public var onMessage: (@Sendable (MessageEnvelope) -> Void)?
+    package var onMessage: (@Sendable (MessageEnvelope) -> Void)?
     /// The number of a daemon such as `osd.3`; -1 for a client.
     package var number: Int64 = -1
     /// Called whenever a monitor has accepted this client.
@@ -44,9 +44,9 @@ public struct MonClientConfiguration: Sendable {
     /// The DNS records of ``monitors``, for their priorities and weights.
     var discovered: [MonInfo] = []
     /// See ``MessengerConfiguration/log``.
-    public var log: (@Sendable (_ level: Int, _ line: String) -> Void)?
+    package var log: (@Sendable (_ level: Int, _ line: String) -> Void)?
 
-    public init(monitors: [EntityAddressVector], name: AuthEntityName, keyring: KeyRing) {
+    package init(monitors: [EntityAddressVector], name: AuthEntityName, keyring: KeyRing) {
         self.monitors = monitors
         self.name = name
         self.keyring = keyring
@@ -54,14 +54,14 @@ public struct MonClientConfiguration: Sendable {
 }
 
 /// A monitor's reply to a command.
-public struct MonClientReply: Hashable, Sendable {
+package struct MonClientReply: Hashable, Sendable {
     /// 0, or a negative errno.
-    public var code: Int32
+    package var code: Int32
     /// Text for the user.
-    public var status: String
-    public var output: ByteBuffer
+    package var status: String
+    package var output: ByteBuffer
 
-    public init(code: Int32, status: String, output: ByteBuffer) {
+    package init(code: Int32, status: String, output: ByteBuffer) {
         self.code = code
         self.status = status
         self.output = output
@@ -69,7 +69,7 @@ public struct MonClientReply: Hashable, Sendable {
 }
 
 /// The reason why a ``MonClient`` failed.
-public enum MonClientError: Error, Hashable, Sendable, CustomStringConvertible {
+package enum MonClientError: Error, Hashable, Sendable, CustomStringConvertible {
     /// The monitors refuse this client.
     case authentication(errno: Int32)
     case noMonitors
@@ -79,7 +79,7 @@ public enum MonClientError: Error, Hashable, Sendable, CustomStringConvertible {
     /// The connection with a daemon closed before the reply arrived.
     case interrupted
 
-    public var description: String {
+    package var description: String {
         switch self {
         case .authentication(let errno): "authentication with the monitors failed (errno \(errno))"
         case .noMonitors: "no monitor address is known"

@@ -4,15 +4,15 @@ import CephMessages
 import NIOCore
 
 /// Queries one monitor's status (`ceph ping`). A monitor replies even without a quorum.
-public struct MonitorPing: Sendable {
+package struct MonitorPing: Sendable {
     private let configuration: MonClientConfiguration
 
     /// - Parameter configuration: the client's name, key and policy.
-    public init(_ configuration: MonClientConfiguration) { self.configuration = configuration }
+    package init(_ configuration: MonClientConfiguration) { self.configuration = configuration }
 
     /// - Returns: the monitor's health and `mon_status` as JSON; nil if it refuses the connection, or does not
     ///   reply within `timeout`.
-    public func ask(
+    package func ask(
         _ monitor: EntityAddressVector, _ group: any EventLoopGroup, timeout: TimeAmount = .seconds(3)
     ) async -> String? {
         let loop = group.next()

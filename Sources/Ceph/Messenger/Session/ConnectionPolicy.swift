@@ -1,22 +1,22 @@
 import CephEncoding
 
 /// The rules for connections with one type of peer (src/msg/Policy.h).
-public struct ConnectionPolicy: Hashable, Sendable {
+package struct ConnectionPolicy: Hashable, Sendable {
     /// Whether a broken connection is closed and its queued messages are lost. Otherwise the session is
     /// resumed, and no message is lost or duplicated.
-    public var isLossy: Bool
+    package var isLossy: Bool
     /// Whether this side only waits for the peer to connect.
-    public var isServer: Bool
+    package var isServer: Bool
     /// Whether a broken connection is reopened only when there is something to send.
-    public var standsBy: Bool
+    package var standsBy: Bool
     /// Whether this side also forgets a session that the peer has lost.
-    public var checksReset: Bool
+    package var checksReset: Bool
     /// Whether a second connection of the same peer replaces the first.
-    public var registersLossyClients: Bool
-    public var supported: CephFeatures
-    public var required: CephFeatures
+    package var registersLossyClients: Bool
+    package var supported: CephFeatures
+    package var required: CephFeatures
 
-    public init(
+    package init(
         isLossy: Bool, isServer: Bool, standsBy: Bool, checksReset: Bool, registersLossyClients: Bool,
         supported: CephFeatures = .own, required: CephFeatures = []
     ) {
@@ -33,42 +33,42 @@ public struct ConnectionPolicy: Hashable, Sendable {
     var isAnonymous: Bool { isServer && isLossy && !registersLossyClients }
 
     /// For a server that keeps no sessions for disconnected clients.
-    public static func statelessServer(required: CephFeatures = []) -> ConnectionPolicy {
+    package static func statelessServer(required: CephFeatures = []) -> ConnectionPolicy {
         ConnectionPolicy(
             isLossy: true, isServer: true, standsBy: false, checksReset: false, registersLossyClients: false,
             required: required)
     }
 
     /// For a server whose clients resume their sessions.
-    public static func statefulServer(required: CephFeatures = []) -> ConnectionPolicy {
+    package static func statefulServer(required: CephFeatures = []) -> ConnectionPolicy {
         ConnectionPolicy(
             isLossy: false, isServer: true, standsBy: true, checksReset: true, registersLossyClients: true,
             required: required)
     }
 
     /// For symmetric peers, either of which may connect. A restart of the peer is noticed.
-    public static func losslessPeerReuse(required: CephFeatures = []) -> ConnectionPolicy {
+    package static func losslessPeerReuse(required: CephFeatures = []) -> ConnectionPolicy {
         ConnectionPolicy(
             isLossy: false, isServer: false, standsBy: true, checksReset: true, registersLossyClients: true,
             required: required)
     }
 
     /// Like `losslessPeerReuse`, but restarts of the peer are not detected.
-    public static func losslessPeer(required: CephFeatures = []) -> ConnectionPolicy {
+    package static func losslessPeer(required: CephFeatures = []) -> ConnectionPolicy {
         ConnectionPolicy(
             isLossy: false, isServer: false, standsBy: true, checksReset: false, registersLossyClients: true,
             required: required)
     }
 
     /// For a client that starts a new session when its connection breaks.
-    public static func lossyClient(required: CephFeatures = []) -> ConnectionPolicy {
+    package static func lossyClient(required: CephFeatures = []) -> ConnectionPolicy {
         ConnectionPolicy(
             isLossy: true, isServer: false, standsBy: false, checksReset: false, registersLossyClients: true,
             required: required)
     }
 
     /// For a client that resumes its session when its connection breaks.
-    public static func losslessClient(required: CephFeatures = []) -> ConnectionPolicy {
+    package static func losslessClient(required: CephFeatures = []) -> ConnectionPolicy {
         ConnectionPolicy(
             isLossy: false, isServer: false, standsBy: false, checksReset: true, registersLossyClients: true,
             required: required)
@@ -76,19 +76,19 @@ public struct ConnectionPolicy: Hashable, Sendable {
 }
 
 /// The policies of a program by type of peer.
-public struct PolicySet: Hashable, Sendable {
-    public var standard: ConnectionPolicy
-    public var byType: [EntityType: ConnectionPolicy]
+package struct PolicySet: Hashable, Sendable {
+    package var standard: ConnectionPolicy
+    package var byType: [EntityType: ConnectionPolicy]
 
-    public init(standard: ConnectionPolicy, byType: [EntityType: ConnectionPolicy] = [:]) {
+    package init(standard: ConnectionPolicy, byType: [EntityType: ConnectionPolicy] = [:]) {
         self.standard = standard
         self.byType = byType
     }
 
-    public subscript(type: EntityType) -> ConnectionPolicy { byType[type] ?? standard }
+    package subscript(type: EntityType) -> ConnectionPolicy { byType[type] ?? standard }
 
     /// The policies of a monitor (src/ceph_mon.cc).
-    public static let monitor = PolicySet(
+    package static let monitor = PolicySet(
         standard: .statelessServer(),
         byType: [
             .mon: .losslessPeerReuse(required: .serverLuminous),
@@ -96,5 +96,5 @@ public struct PolicySet: Hashable, Sendable {
         ])
 
     /// The policies of a client.
-    public static let client = PolicySet(standard: .lossyClient())
+    package static let client = PolicySet(standard: .lossyClient())
 }

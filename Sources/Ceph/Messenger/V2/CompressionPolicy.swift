@@ -5,7 +5,7 @@ import NIOCore
 
 /// Selects the connections to compress (Ceph 17 and later; src/msg/compressor_registry.cc). Only connections
 /// with OSDs are compressed, and only if the configuration enables it.
-public struct CompressionPolicy: Hashable, Sendable {
+package struct CompressionPolicy: Hashable, Sendable {
     /// The compression methods, preferred first; empty for none.
     var methods: [FrameCompression] = []
     /// Smaller frames are sent uncompressed.
@@ -13,9 +13,9 @@ public struct CompressionPolicy: Hashable, Sendable {
     /// Whether encrypted connections are compressed too, which leaks information about the plaintext to eavesdroppers.
     var includesSecure = false
 
-    public init() {}
+    package init() {}
 
-    public init(options: MonitorOptions) {
+    package init(options: MonitorOptions) {
         if options.string(.ms_osd_compress_mode) == "force" {
             methods = options.string(.ms_osd_compression_algorithm)
                 .split { ";,= \t".contains($0) }.compactMap { FrameCompression(name: $0) }

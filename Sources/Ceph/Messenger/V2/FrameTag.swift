@@ -1,5 +1,5 @@
 /// The type of a frame of msgr v2 (`Tag` in src/msg/async/frames_v2.h).
-public enum FrameTag: UInt8, Sendable {
+package enum FrameTag: UInt8, Sendable {
     case hello = 1
     case authRequest = 2
     case authBadMethod = 3

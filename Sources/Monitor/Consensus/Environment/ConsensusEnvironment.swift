@@ -4,7 +4,7 @@ import CephMessages
 import MonitorStore
 
 /// The clocks, store and network of a quorum member. All calls and callbacks happen on the thread that owns the member.
-public protocol ConsensusEnvironment: AnyObject {
+package protocol ConsensusEnvironment: AnyObject {
     /// The wall clock: for times that are shown or stored, and for leases, never to measure how long
     /// something took.
     var now: UTime { get }
@@ -76,29 +76,29 @@ public protocol ConsensusEnvironment: AnyObject {
 
 extension ConsensusEnvironment {
     // For environments with one thread.
-    public func compute<Result: Sendable>(
+    package func compute<Result: Sendable>(
         _ work: @escaping @Sendable () -> Result, completion: @escaping (Result) -> Void
     ) {
         completion(work())
     }
 
-    public func rankChanged(to rank: Int) {}
-    public func move(to addresses: EntityAddressVector) {}
+    package func rankChanged(to rank: Int) {}
+    package func move(to addresses: EntityAddressVector) {}
 
-    public func shouldContinue(afterViolating invariant: String) -> Bool { false }
-    public func shutDownAsRemoved(_ reason: String) { shutDown(reason) }
-    public var storeForCopies: any KeyValueReader { store }
-    public var repairObstacle: String? { nil }
-    public var lacksSpaceToCompact: Bool { false }
-    public var diskActivity: DiskActivity { DiskActivity() }
+    package func shouldContinue(afterViolating invariant: String) -> Bool { false }
+    package func shutDownAsRemoved(_ reason: String) { shutDown(reason) }
+    package var storeForCopies: any KeyValueReader { store }
+    package var repairObstacle: String? { nil }
+    package var lacksSpaceToCompact: Bool { false }
+    package var diskActivity: DiskActivity { DiskActivity() }
 
-    public func restart(for change: StoreChange) {
+    package func restart(for change: StoreChange) {
         shutDown("the store must be replaced (\(change)), which this environment does not support")
     }
 }
 
 /// The result of an attempt to connect to a monitor.
-public enum PeerReachability: Sendable {
+package enum PeerReachability: Sendable {
     /// A process listens at one of the addresses or more.
     case connected
     /// The host answered that no process listens at any of the addresses. A firewall may give the same answer.
@@ -108,19 +108,19 @@ public enum PeerReachability: Sendable {
 }
 
 /// Identifies a timer until it has fired.
-public struct TimerID: Hashable, Sendable {
-    public let rawValue: UInt64
-    public init(_ rawValue: UInt64) { self.rawValue = rawValue }
+package struct TimerID: Hashable, Sendable {
+    package let rawValue: UInt64
+    package init(_ rawValue: UInt64) { self.rawValue = rawValue }
 }
 
 /// Identifies a connection. Numbers are never used again.
-public struct ConnectionID: Hashable, Sendable {
-    public let rawValue: UInt64
-    public init(_ rawValue: UInt64) { self.rawValue = rawValue }
+package struct ConnectionID: Hashable, Sendable {
+    package let rawValue: UInt64
+    package init(_ rawValue: UInt64) { self.rawValue = rawValue }
 }
 
 /// The part of the monitor that a log line comes from (src/common/subsys.h).
-public enum LogSubsystem: String, Sendable {
+package enum LogSubsystem: String, Sendable {
     case mon
     case paxos
     case auth

@@ -6,7 +6,7 @@ import CephEncoding
 open class ConsensusTunables {
     package let options: MonitorOptions
 
-    public init(_ options: MonitorOptions = MonitorOptions()) { self.options = options }
+    package init(_ options: MonitorOptions = MonitorOptions()) { self.options = options }
 
     /// Reads a timeout or interval and enforces a minimum. With a smaller value the quorum could commit
     /// nothing, not even the change that reverts the option.
@@ -15,70 +15,70 @@ open class ConsensusTunables {
     }
 
     /// `mon_lease`: how long peons may answer reads without hearing from the leader.
-    public final lazy var lease = time(.mon_lease)
+    package final lazy var lease = time(.mon_lease)
     /// `mon_short_lease` (not in Ceph); 0 leaves failure detection to Ceph's timeouts.
-    public final lazy var shortLease = max(options.duration(.mon_short_lease), .zero)
+    package final lazy var shortLease = max(options.duration(.mon_short_lease), .zero)
     /// `mon_lease_renew_interval_factor`
-    public final lazy var leaseRenewIntervalFactor = options.float(.mon_lease_renew_interval_factor)
+    package final lazy var leaseRenewIntervalFactor = options.float(.mon_lease_renew_interval_factor)
     /// `mon_lease_ack_timeout_factor`
-    public final lazy var leaseAckTimeoutFactor = options.float(.mon_lease_ack_timeout_factor)
+    package final lazy var leaseAckTimeoutFactor = options.float(.mon_lease_ack_timeout_factor)
     /// `mon_accept_timeout_factor`
-    public final lazy var acceptTimeoutFactor = options.float(.mon_accept_timeout_factor)
+    package final lazy var acceptTimeoutFactor = options.float(.mon_accept_timeout_factor)
     /// `mon_election_timeout`
-    public final lazy var electionTimeout = time(.mon_election_timeout)
+    package final lazy var electionTimeout = time(.mon_election_timeout)
     /// `mon_probe_timeout`
-    public final lazy var probeTimeout = time(.mon_probe_timeout)
+    package final lazy var probeTimeout = time(.mon_probe_timeout)
     /// `mon_sync_timeout`
-    public final lazy var syncTimeout = time(.mon_sync_timeout)
+    package final lazy var syncTimeout = time(.mon_sync_timeout)
     /// `mon_sync_max_payload_size`
-    public final lazy var syncMaxPayloadSize = max(options.int(.mon_sync_max_payload_size), 4096)
+    package final lazy var syncMaxPayloadSize = max(options.int(.mon_sync_max_payload_size), 4096)
     /// `mon_sync_max_payload_keys`
-    public final lazy var syncMaxPayloadKeys = max(options.int(.mon_sync_max_payload_keys), 1)
+    package final lazy var syncMaxPayloadKeys = max(options.int(.mon_sync_max_payload_keys), 1)
     /// `paxos_min`: the number of versions that always stay in the log.
-    public final lazy var paxosMin: UInt64 = options.int(.paxos_min)
+    package final lazy var paxosMin: UInt64 = options.int(.paxos_min)
     /// `paxos_trim_min`: the smallest number of versions that is worth a trim.
-    public final lazy var paxosTrimMin: UInt64 = options.int(.paxos_trim_min)
+    package final lazy var paxosTrimMin: UInt64 = options.int(.paxos_trim_min)
     /// `paxos_trim_max`: the largest number of versions in one trim.
-    public final lazy var paxosTrimMax: UInt64 = options.int(.paxos_trim_max)
+    package final lazy var paxosTrimMax: UInt64 = options.int(.paxos_trim_max)
     /// `paxos_max_join_drift`
-    public final lazy var maxJoinDrift: UInt64 = options.int(.paxos_max_join_drift)
+    package final lazy var maxJoinDrift: UInt64 = options.int(.paxos_max_join_drift)
     /// `mon_compact_on_bootstrap`
-    public final lazy var compactOnBootstrap = options.bool(.mon_compact_on_bootstrap)
+    package final lazy var compactOnBootstrap = options.bool(.mon_compact_on_bootstrap)
     /// `mon_compact_on_trim`
-    public final lazy var compactOnTrim = options.bool(.mon_compact_on_trim)
+    package final lazy var compactOnTrim = options.bool(.mon_compact_on_trim)
     /// `mon_timecheck_interval`
-    public final lazy var timeCheckInterval = time(.mon_timecheck_interval)
+    package final lazy var timeCheckInterval = time(.mon_timecheck_interval)
     /// `mon_timecheck_skew_interval`
-    public final lazy var timeCheckSkewInterval = time(.mon_timecheck_skew_interval)
+    package final lazy var timeCheckSkewInterval = time(.mon_timecheck_skew_interval)
     /// `mon_clock_drift_allowed`
-    public final lazy var clockDriftAllowed = options.duration(.mon_clock_drift_allowed)
+    package final lazy var clockDriftAllowed = options.duration(.mon_clock_drift_allowed)
     /// `mon_elector_ping_timeout`
-    public final lazy var electorPingTimeout = time(.mon_elector_ping_timeout)
+    package final lazy var electorPingTimeout = time(.mon_elector_ping_timeout)
     /// `mon_con_tracker_score_halflife`
-    public final lazy var electorScoreHalfLife = options.float(.mon_con_tracker_score_halflife)
+    package final lazy var electorScoreHalfLife = options.float(.mon_con_tracker_score_halflife)
     /// `mon_con_tracker_persist_interval`
     lazy var electorScorePersistInterval: UInt64 = options.int(.mon_con_tracker_persist_interval)
     /// `mon_elector_ping_divisor`: the number of pings within a timeout.
-    public final lazy var electorPingDivisor = max(options.int(.mon_elector_ping_divisor), 1)
+    package final lazy var electorPingDivisor = max(options.int(.mon_elector_ping_divisor), 1)
     /// `mon_elector_ignore_propose_margin`
-    public final lazy var electorIgnoreProposeMargin = options.float(.mon_elector_ignore_propose_margin)
+    package final lazy var electorIgnoreProposeMargin = options.float(.mon_elector_ignore_propose_margin)
     /// `mon_force_quorum_join`: asks to be added again to a monmap from which this monitor was removed.
-    public final lazy var forceQuorumJoin = options.bool(.mon_force_quorum_join)
+    package final lazy var forceQuorumJoin = options.bool(.mon_force_quorum_join)
     /// `mon_fast_failover` (not in Ceph): elects at once when nothing listens at a lost peer's address any
     /// more.
-    public final lazy var fastFailover = options.bool(.mon_fast_failover)
+    package final lazy var fastFailover = options.bool(.mon_fast_failover)
     /// `mon_slow_disk_failover` (not in Ceph): leaves the quorum while the disk is stalled or slow.
-    public final lazy var slowDiskFailover = options.bool(.mon_slow_disk_failover)
+    package final lazy var slowDiskFailover = options.bool(.mon_slow_disk_failover)
     /// `mon_self_repair` (not in Ceph)
-    public final lazy var selfRepair = options.bool(.mon_self_repair)
+    package final lazy var selfRepair = options.bool(.mon_self_repair)
     /// The shortest wait for a running monitor in an election.
-    public var voteDelay = Duration.milliseconds(250)
+    package var voteDelay = Duration.milliseconds(250)
     /// `mon_scrub_interval`
-    public final lazy var scrubInterval = options.duration(.mon_scrub_interval)
+    package final lazy var scrubInterval = options.duration(.mon_scrub_interval)
     /// `mon_scrub_timeout`
-    public final lazy var scrubTimeout = time(.mon_scrub_timeout)
+    package final lazy var scrubTimeout = time(.mon_scrub_timeout)
     /// `mon_scrub_max_keys`
-    public final lazy var scrubMaxKeys = max(options.int(.mon_scrub_max_keys), 1)
+    package final lazy var scrubMaxKeys = max(options.int(.mon_scrub_max_keys), 1)
 
     /// The shortest silence after which a member is given up. Faster heartbeats would only waste CPU time.
     var silenceTimeout: Duration { max(shortLease, .milliseconds(100)) }

@@ -1,14 +1,14 @@
 /// The timing of the store's writes, measured around the writes themselves. Time that a write spends waiting
 /// for the monitor's thread is not included, so a busy monitor does not look like a slow disk.
-public struct DiskActivity: Equatable, Sendable {
+package struct DiskActivity: Equatable, Sendable {
     /// The number of synced writes that have completed.
-    public var syncCount: UInt64 = 0
+    package var syncCount: UInt64 = 0
     /// The duration of the latest synced write.
-    public var latestSync = Duration.zero
+    package var latestSync = Duration.zero
     /// The time since that write completed.
-    public var sinceLatestSync = Duration.zero
+    package var sinceLatestSync = Duration.zero
     /// How long the write in progress has been running; zero if there is none.
-    public var currentWrite = Duration.zero
+    package var currentWrite = Duration.zero
 
-    public init() {}
+    package init() {}
 }

@@ -2,7 +2,7 @@
 extension Duration {
     /// Converts fractional seconds, as options hold them. Values are clamped to between zero and about a
     /// century; NaN and infinity become zero.
-    public init(seconds: Double) {
+    package init(seconds: Double) {
         self = .nanoseconds(Int64((seconds.isFinite ? min(max(seconds, 0), 3e9) : 0) * 1e9))
     }
 
@@ -17,7 +17,7 @@ extension Duration {
     }
 
     /// The duration in fractional seconds.
-    public var inSeconds: Double {
+    package var inSeconds: Double {
         Double(components.seconds) + Double(components.attoseconds) / 1e18
     }
 }

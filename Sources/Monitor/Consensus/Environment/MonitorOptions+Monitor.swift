@@ -5,7 +5,7 @@ extension MonitorOptions {
 
     /// Creates a monitor's options from the defaults and `values`.
     /// - Parameter values: option values by name, written as in a configuration file.
-    public init(_ values: [String: String] = [:]) {
+    package init(_ values: [String: String] = [:]) {
         self = Self.standard
         for (name, text) in values {
             do throws(SetError) {

@@ -2,11 +2,11 @@ import CephCluster
 import CephEncoding
 
 /// The monitor implementation as its peers see it. Simulations also model the ceph-mon of each release.
-public struct MonitorProgram: Hashable, Sendable {
+package struct MonitorProgram: Hashable, Sendable {
     /// The newest release that the program supports.
-    public var newest: CephRelease
+    package var newest: CephRelease
     /// Whether the program is ceph-mon, whose release the cluster follows.
-    public var isCephMon: Bool
+    package var isCephMon: Bool
 
     /// The metadata key that identifies a monitor as swift-ceph-mon.
     package static let metadataKey = "monitor_program"
@@ -14,14 +14,14 @@ public struct MonitorProgram: Hashable, Sendable {
     /// The metadata key with the version of Ceph on a monitor's host. It exists only while that version would upgrade the cluster.
     package static let upgradeKey = "ceph_version_installed"
 
-    public static let own = MonitorProgram(newest: .newest, isCephMon: false)
+    package static let own = MonitorProgram(newest: .newest, isCephMon: false)
 
-    public init(newest: CephRelease, isCephMon: Bool) {
+    package init(newest: CephRelease, isCephMon: Bool) {
         self.newest = newest
         self.isCephMon = isCephMon
     }
 
     /// The feature bits of the program's connections.
-    public var features: CephFeatures { isCephMon ? .all(of: newest) : .own }
+    package var features: CephFeatures { isCephMon ? .all(of: newest) : .own }
     var monFeatures: MonFeatures { .supported(by: newest) }
 }

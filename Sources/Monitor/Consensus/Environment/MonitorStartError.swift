@@ -1,8 +1,8 @@
 /// The reason why a monitor does not start on a store.
-public struct MonitorStartError: Error, CustomStringConvertible {
-    public let description: String
+package struct MonitorStartError: Error, CustomStringConvertible {
+    package let description: String
 
-    public init(_ reason: String) {
+    package init(_ reason: String) {
         description = "\(reason); `monstore-tool PATH check` lists all problems in the store"
     }
 

@@ -1,5 +1,5 @@
 /// The reason why a waiting action is resumed.
-public enum WakeReason: Sendable {
+package enum WakeReason: Sendable {
     /// The awaited event has happened.
     case ready
     /// The monitor left the quorum or lost its leader: try again from the beginning.

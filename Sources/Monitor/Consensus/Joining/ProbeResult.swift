@@ -1,7 +1,7 @@
 import CephEncoding
 
 /// The result of probing another monitor.
-public enum ProbeResult: Hashable, Sendable {
+package enum ProbeResult: Hashable, Sendable {
     /// The connection failed, with the system's error message.
     case unreachable(String)
     /// Authentication failed: the two monitors have different `mon.` keys.
@@ -22,7 +22,7 @@ public enum ProbeResult: Hashable, Sendable {
     }
 
     /// A description with advice, to be printed after `mon.b at 10.0.0.2:3300`.
-    public var text: String {
+    package var text: String {
         switch self {
         case .unreachable(let reason):
             "cannot be reached: \(reason). Check that it is running at that address"

@@ -106,7 +106,7 @@ final class StoreResync {
 }
 
 /// The reason why a monitor exits to restart on another store.
-public enum StoreChange: Sendable {
+package enum StoreChange: Sendable {
     /// A scrub has shown that the store differs from the stores of a majority.
     case diverged
     /// A part of the store that the monitor has not needed so far is unreadable.

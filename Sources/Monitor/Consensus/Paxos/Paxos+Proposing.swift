@@ -6,12 +6,12 @@ import NIOCore
 /// The leader's side of a round: begin, accept, commit.
 extension Paxos {
     /// Adds changes to the next round's proposal. The caller then calls ``triggerPropose()``.
-    public func queue(_ transaction: StoreTransaction, finisher: @escaping (WakeReason) -> Void) {
+    package func queue(_ transaction: StoreTransaction, finisher: @escaping (WakeReason) -> Void) {
         proposals.add(transaction, finisher: finisher)
     }
 
     /// Proposes the pending changes now, or as soon as the current round is over.
-    public func triggerPropose() {
+    package func triggerPropose() {
         guard mayBeginRound, !proposals.isEmpty, member.isLeader else { return }
         member.delegate.atEndOfTurn(.propose) { [self] in
             if mayBeginRound, !proposals.isEmpty { proposePending() }

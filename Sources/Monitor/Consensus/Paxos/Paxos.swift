@@ -17,9 +17,9 @@ import NIOCore
 ///   the leader's store alone holds every acknowledged change.
 /// - A peon does not sync a commit. Its acceptance is durable, so recovery restores the commit after a power
 ///   loss.
-public final class Paxos {
+package final class Paxos {
     /// The states of Paxos (`Paxos::STATE_*`).
-    public enum State: String, Sendable {
+    package enum State: String, Sendable {
         case recovering
         case active
         case updating
@@ -35,14 +35,14 @@ public final class Paxos {
 
     unowned let member: QuorumMember
     let environment: any ConsensusEnvironment
-    public internal(set) var state = State.recovering
+    package internal(set) var state = State.recovering
 
-    public private(set) var firstCommitted: UInt64 = 0
-    public private(set) var lastCommitted: UInt64 = 0
+    package private(set) var firstCommitted: UInt64 = 0
+    package private(set) var lastCommitted: UInt64 = 0
     /// The largest proposal number that this monitor has generated.
-    public private(set) var lastPN: UInt64 = 0
+    package private(set) var lastPN: UInt64 = 0
     /// The largest proposal number that this monitor has promised to follow.
-    public private(set) var acceptedPN: UInt64 = 0
+    package private(set) var acceptedPN: UInt64 = 0
     /// The election epoch in which a peon promised `acceptedPN`; 0 if an earlier process promised it.
     private(set) var promisedEpoch: UInt32 = 0
     /// Committed changes that the services have not seen yet.
@@ -72,7 +72,7 @@ public final class Paxos {
     private var waitingForActive = Waiters()
     private var waitingForReadable = Waiters()
 
-    public internal(set) var counters = PaxosCounters()
+    package internal(set) var counters = PaxosCounters()
 
     struct Timers {
         /// On the leader: the timeouts for the replies to `collect`, `begin` and `lease`.
@@ -139,9 +139,9 @@ public final class Paxos {
 
     // MARK: State
 
-    public var isActive: Bool { state == .active }
-    public var isUpdating: Bool { state == .updating || state == .updatingPrevious }
-    public var isWriting: Bool { state == .writing || state == .writingPrevious }
+    package var isActive: Bool { state == .active }
+    package var isUpdating: Bool { state == .updating || state == .updatingPrevious }
+    package var isWriting: Bool { state == .writing || state == .writingPrevious }
 
     /// Whether this monitor has every value that an earlier quorum may have committed, or has accepted the last of them.
     var hasRecovered: Bool {
@@ -151,7 +151,7 @@ public final class Paxos {
 
     /// Whether the committed state includes `version`, and is the newest in this quorum. A reply to a client also needs the
     /// ``ReadBarrier``, because a newer quorum may exist.
-    public func isReadable(_ version: UInt64 = 0) -> Bool {
+    package func isReadable(_ version: UInt64 = 0) -> Bool {
         version <= lastCommitted && hasRecovered && isLeaseValid
     }
 

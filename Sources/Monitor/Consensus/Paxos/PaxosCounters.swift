@@ -2,11 +2,11 @@ import CephCommon
 import MonitorStore
 
 /// Ceph's counters under `paxos` in `perf dump` (src/mon/Paxos.cc).
-public struct PaxosCounters: Sendable {
+package struct PaxosCounters: Sendable {
     /// A count, and the sum of the sizes.
-    public struct Size: Sendable {
-        public internal(set) var count: UInt64 = 0
-        public internal(set) var sum: UInt64 = 0
+    package struct Size: Sendable {
+        package internal(set) var count: UInt64 = 0
+        package internal(set) var sum: UInt64 = 0
 
         mutating func add(_ amount: some BinaryInteger) {
             count += 1
@@ -17,9 +17,9 @@ public struct PaxosCounters: Sendable {
     }
 
     /// Counters of one kind of transaction.
-    public struct Transactions: Sendable {
-        public internal(set) var keys = Size()
-        public internal(set) var bytes = Size()
+    package struct Transactions: Sendable {
+        package internal(set) var keys = Size()
+        package internal(set) var bytes = Size()
 
         mutating func add(_ transaction: StoreTransaction) {
             keys.add(transaction.keyCount)
@@ -27,49 +27,49 @@ public struct PaxosCounters: Sendable {
         }
     }
 
-    public internal(set) var startsAsLeader: UInt64 = 0
-    public internal(set) var startsAsPeon: UInt64 = 0
-    public internal(set) var restarts: UInt64 = 0
-    public internal(set) var refreshes: UInt64 = 0
-    public internal(set) var refreshLatency = LatencySum()
-    public internal(set) var begins: UInt64 = 0
-    public internal(set) var begun = Transactions()
+    package internal(set) var startsAsLeader: UInt64 = 0
+    package internal(set) var startsAsPeon: UInt64 = 0
+    package internal(set) var restarts: UInt64 = 0
+    package internal(set) var refreshes: UInt64 = 0
+    package internal(set) var refreshLatency = LatencySum()
+    package internal(set) var begins: UInt64 = 0
+    package internal(set) var begun = Transactions()
     /// The time from `begin` until this monitor has accepted the value.
-    public internal(set) var beginLatency = LatencySum()
-    public internal(set) var commits: UInt64 = 0
-    public internal(set) var committed = Transactions()
+    package internal(set) var beginLatency = LatencySum()
+    package internal(set) var commits: UInt64 = 0
+    package internal(set) var committed = Transactions()
     /// The time from `begin` until the refresh after the commit.
-    public internal(set) var commitLatency = LatencyHistogram()
+    package internal(set) var commitLatency = LatencyHistogram()
     /// The number of `collect` messages handled as a peon.
-    public internal(set) var collects: UInt64 = 0
-    public internal(set) var collected = Transactions()
-    public internal(set) var collectLatency = LatencySum()
-    public internal(set) var uncommittedValues: UInt64 = 0
-    public internal(set) var collectTimeouts: UInt64 = 0
-    public internal(set) var acceptTimeouts: UInt64 = 0
-    public internal(set) var leaseAckTimeouts: UInt64 = 0
-    public internal(set) var leaseTimeouts: UInt64 = 0
+    package internal(set) var collects: UInt64 = 0
+    package internal(set) var collected = Transactions()
+    package internal(set) var collectLatency = LatencySum()
+    package internal(set) var uncommittedValues: UInt64 = 0
+    package internal(set) var collectTimeouts: UInt64 = 0
+    package internal(set) var acceptTimeouts: UInt64 = 0
+    package internal(set) var leaseAckTimeouts: UInt64 = 0
+    package internal(set) var leaseTimeouts: UInt64 = 0
     /// Messages with committed values that were stored.
-    public internal(set) var stores: UInt64 = 0
-    public internal(set) var stored = Transactions()
-    public internal(set) var storeLatency = LatencySum()
-    public internal(set) var shares: UInt64 = 0
-    public internal(set) var sharedKeys = Size()
-    public internal(set) var sharedBytes = Size()
-    public internal(set) var proposalNumbers: UInt64 = 0
-    public internal(set) var proposalNumberLatency = LatencySum()
+    package internal(set) var stores: UInt64 = 0
+    package internal(set) var stored = Transactions()
+    package internal(set) var storeLatency = LatencySum()
+    package internal(set) var shares: UInt64 = 0
+    package internal(set) var sharedKeys = Size()
+    package internal(set) var sharedBytes = Size()
+    package internal(set) var proposalNumbers: UInt64 = 0
+    package internal(set) var proposalNumberLatency = LatencySum()
 
-    public init() {}
+    package init() {}
 }
 
 /// A sum and a count, as `perf dump` shows an average.
-public struct LatencySum: Sendable {
-    public private(set) var count: UInt64 = 0
-    public private(set) var sum = Duration.zero
+package struct LatencySum: Sendable {
+    package private(set) var count: UInt64 = 0
+    package private(set) var sum = Duration.zero
 
-    public init() {}
+    package init() {}
 
-    public mutating func add(_ duration: Duration) {
+    package mutating func add(_ duration: Duration) {
         count += 1
         sum += duration
     }
@@ -78,16 +78,16 @@ public struct LatencySum: Sendable {
 }
 
 /// A sum and a count, with a histogram.
-public struct LatencyHistogram: Sendable {
-    public private(set) var total = LatencySum()
+package struct LatencyHistogram: Sendable {
+    package private(set) var total = LatencySum()
     /// For each bound in seconds, how many samples are not above it. The last bound is `+Inf`.
-    public private(set) var buckets: [(bound: String, count: UInt64)] =
+    package private(set) var buckets: [(bound: String, count: UInt64)] =
         LatencyHistogram.bounds.map { ("\($0)", 0) } + [("+Inf", 0)]
     private static let bounds = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.5, 1, 5]
 
-    public init() {}
+    package init() {}
 
-    public mutating func add(_ duration: Duration) {
+    package mutating func add(_ duration: Duration) {
         total.add(duration)
         let seconds = duration.inSeconds
         for (index, bound) in Self.bounds.enumerated() where seconds <= bound { buckets[index].count += 1 }

@@ -2,15 +2,15 @@ import CephEncoding
 import MonitorStore
 
 /// The outcome of the last scrub. It is committed through Paxos, so every later leader knows it.
-public struct ScrubRecord: Equatable, Sendable {
+package struct ScrubRecord: Equatable, Sendable {
     static let key = StoreKey("monitor_store", "last_scrub")
 
     /// When a scrub last reached the last key; zero if none has.
-    public internal(set) var finished = UTime.zero
+    package internal(set) var finished = UTime.zero
     /// The monitors whose stores differed in that scrub.
-    public internal(set) var mismatches: [String] = []
+    package internal(set) var mismatches: [String] = []
     /// Whether a later scrub has started and not finished.
-    public internal(set) var isUnfinished = false
+    package internal(set) var isUnfinished = false
 
     /// An unreadable record counts as none: the next scrub replaces it.
     init(in store: any KeyValueReader) {
@@ -30,7 +30,7 @@ public struct ScrubRecord: Equatable, Sendable {
 }
 
 extension ScrubRecord: CephCodable {
-    public init(from decoder: inout CephDecoder) throws {
+    package init(from decoder: inout CephDecoder) throws {
         self = try decoder.versioned(upTo: 1) { _, body in
             var record = ScrubRecord()
             record.finished = try body.decode("finished")
@@ -40,7 +40,7 @@ extension ScrubRecord: CephCodable {
         }
     }
 
-    public func encode(into encoder: inout CephEncoder) {
+    package func encode(into encoder: inout CephEncoder) {
         encoder.versioned(1, compatible: 1) { body in
             body.encode(finished)
             body.encode(mismatches)

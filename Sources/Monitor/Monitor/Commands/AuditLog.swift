@@ -49,13 +49,13 @@ struct AuditLog: MonitorComponent {
 
 extension Monitor {
     /// Writes an audit line for an admin socket or `tell` command.
-    public func auditTell(_ arguments: CommandArguments, _ stage: TellCommandStage) {
+    package func auditTell(_ arguments: CommandArguments, _ stage: TellCommandStage) {
         AuditLog(monitor: self).recordTell(arguments, stage)
     }
 }
 
 /// The progress of an admin socket or `tell` command, as its audit line names it.
-public enum TellCommandStage: Sendable { case dispatch, finished, aborted }
+package enum TellCommandStage: Sendable { case dispatch, finished, aborted }
 
 extension Request {
     /// The command message as received; nil for a request that this process made itself.
@@ -85,7 +85,7 @@ extension Command {
 extension MessageEnvelope {
     /// The description of a request for this monitor's log. Commands use ceph-mon's wording, which operators search
     /// for.
-    public var logged: String {
+    package var logged: String {
         guard let message = body as? MMonCommand else { return "\(type(of: body))" }
         let prefix = (try? CommandArguments(json: message.command, longest: .max))?.prefix ?? ""
         let words = Command.withSecrets.contains(prefix) ? "[{prefix=\(prefix), …}]" : message.bracketed

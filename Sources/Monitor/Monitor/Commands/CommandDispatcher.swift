@@ -160,7 +160,7 @@ struct CommandDispatcher: MonitorComponent {
 
 extension CommandReply {
     /// Runs `body` and converts a thrown error into an error reply.
-    public init(catching body: () throws -> CommandReply) {
+    package init(catching body: () throws -> CommandReply) {
         do {
             self = try body()
         } catch let error as CommandError {

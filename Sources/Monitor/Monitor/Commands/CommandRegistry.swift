@@ -5,11 +5,11 @@ import CephEncoding
 import MonitorServices
 
 /// A monitor's commands at one release: the entries of ``CommandTable`` that have a handler.
-public struct CommandRegistry: Sendable {
+package struct CommandRegistry: Sendable {
     let level: CephRelease
     private(set) var extras = CommandExtras()
     /// The commands, in the order of the table.
-    public private(set) var commands: [Command] = []
+    package private(set) var commands: [Command] = []
     private var byPrefix: [String: Int] = [:]
     /// The commands that were added beyond the table.
     private var own: [Command] = []
@@ -49,10 +49,10 @@ public struct CommandRegistry: Sendable {
         return registry
     }
 
-    public subscript(prefix: String) -> Command? { byPrefix[prefix].map { commands[$0] } }
+    package subscript(prefix: String) -> Command? { byPrefix[prefix].map { commands[$0] } }
 
     /// The name of a numbered description: `cmd007`.
-    public static func descriptionName(_ number: Int) -> String {
+    package static func descriptionName(_ number: Int) -> String {
         let digits = String(number)
         return "cmd" + String(repeating: "0", count: max(0, 3 - digits.count)) + digits
     }
@@ -82,7 +82,7 @@ public struct CommandRegistry: Sendable {
 
 extension CommandRegistry {
     /// A matcher for the commands that the monitor handles itself.
-    public var matcher: CommandLineMatcher {
+    package var matcher: CommandLineMatcher {
         CommandLineMatcher(
             commands.map(\.description),
             ofOthers: CommandTable.ofManagers[level].map { CommandSignature.prefix(of: $0.signature) })
@@ -90,7 +90,7 @@ extension CommandRegistry {
 
     /// The command that fits the words best, with its arguments.
     /// - Throws: ``CommandError`` (EINVAL) if none fits, with the reason why the closest one does not.
-    public func match(_ typed: [String]) throws -> CommandArguments {
+    package func match(_ typed: [String]) throws -> CommandArguments {
         // Parsing all signatures is slow, and only the error message needs those with another first word.
         let first = typed.first?.split(separator: " ").first ?? ""
         let related = commands.map(\.description).filter { $0.signature.hasPrefix(first) }
@@ -101,12 +101,12 @@ extension CommandRegistry {
     }
 
     /// The usage and description of each command that begins with these words.
-    public func help(on words: [String]) -> String { matcher.help(on: words) }
+    package func help(on words: [String]) -> String { matcher.help(on: words) }
 }
 
 extension Command {
     /// A command that the monitor answers itself, whatever state it is in.
-    public static func monitor(
+    package static func monitor(
         _ words: String, _ body: @escaping @Sendable (Monitor, CommandCall) throws -> RequestOutcome
     ) -> Command {
         Command(words, .monitor, nil) { _, call in

@@ -15,7 +15,7 @@ extension Monitor {
     }
 
     /// The monitor's own counters, and those of the cluster while it is in a quorum.
-    public var perfCounters: [PerfCounter] { MonitorPerfCounters(monitor: self).all }
+    package var perfCounters: [PerfCounter] { MonitorPerfCounters(monitor: self).all }
 
     /// Writes the output of `mon_status`.
     package func dumpStatus(to formatter: inout CephFormatter) {
@@ -26,7 +26,7 @@ extension Monitor {
 
 extension Monitor {
     /// Writes the output of `ops`: the requests in flight, and the failure reports that wait for more reporters.
-    public func dumpOperations(to formatter: inout CephFormatter) {
+    package func dumpOperations(to formatter: inout CephFormatter) {
         operations.dumpInFlight(and: service(OSDMapService.self).failures.heldReports, to: &formatter)
     }
 }

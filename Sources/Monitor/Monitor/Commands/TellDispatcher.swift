@@ -5,7 +5,7 @@ import MonitorServices
 import NIOCore
 
 /// Executes an admin socket or `tell` command in this process, and calls `done` with the reply.
-public typealias TellHandler = (
+package typealias TellHandler = (
     _ arguments: CommandArguments, _ session: Session, _ done: @escaping (CommandReply) -> Void
 ) -> Void
 
@@ -54,5 +54,5 @@ struct TellDispatcher: MonitorComponent {
 
 extension Command {
     /// Whether the command is addressed to a single monitor, through `ceph tell` or the admin socket.
-    public var isTellOnly: Bool { flags.contains([.noForward, .hidden]) }
+    package var isTellOnly: Bool { flags.contains([.noForward, .hidden]) }
 }

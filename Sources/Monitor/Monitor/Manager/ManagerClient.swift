@@ -14,7 +14,7 @@ import NIOCore
 /// reports and of which counters. When the connection breaks or another manager becomes active, a new session
 /// begins, no sooner than `mgr_connect_retry_interval` after the previous one began. Unanswered commands are
 /// then resent.
-public final class ManagerClient {
+package final class ManagerClient {
     /// The state of an open session.
     struct Link {
         let addresses: EntityAddressVector
@@ -33,7 +33,7 @@ public final class ManagerClient {
     unowned let monitor: Monitor
     var link: Link?
     /// The process's counters, read for each report; nil where there are none.
-    public var counters: (() -> [PerfCounter])?
+    package var counters: (() -> [PerfCounter])?
 
     private var lastAttempt: Duration?
     private var retryTimer: TimerID?
@@ -140,13 +140,13 @@ public final class ManagerClient {
 
 extension Monitor {
     /// Handles a message on the connection most recently opened by ``Environment/connectToManager(_:)``.
-    public func receiveFromManager(_ message: MessageEnvelope) {
+    package func receiveFromManager(_ message: MessageEnvelope) {
         guard state != .shutdown else { return }
         turn { manager.receive(message) }
     }
 
     /// Handles the loss or refusal of the connection to the manager.
-    public func managerConnectionBroke() {
+    package func managerConnectionBroke() {
         guard state != .shutdown else { return }
         turn { manager.connectionBroke() }
     }

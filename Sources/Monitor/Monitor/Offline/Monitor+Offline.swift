@@ -8,7 +8,7 @@ import NIOCore
 
 extension Monitor {
     /// Acts as the leader without changing anything: reads are answered, changes are not possible.
-    public func answerOffline() throws {
+    package func answerOffline() throws {
         member.leadOffline()
         recordedQuorum = try RecordedQuorum(
             in: environment.store, monmap, health: service(HealthService.self).report.checks)
@@ -22,7 +22,7 @@ extension Monitor {
     ///   - name: the monitor that owns the store; nil for the first one in the monmap.
     ///   - now: the time to use as the current time.
     /// - Throws: ``MonitorStartError`` and decoding errors if the store is corrupt.
-    public static func offline(
+    package static func offline(
         store: any KeyValueReader, name: String?, now: UTime, options: MonitorOptions = MonitorOptions()
     ) throws -> Monitor {
         let monmap = try MonMap.stored(in: store)
@@ -38,7 +38,7 @@ extension Monitor {
 
     /// Runs a command against the store alone.
     /// - Returns: nil if the command needs more than a store.
-    public func answer(_ arguments: CommandArguments) -> CommandReply? {
+    package func answer(_ arguments: CommandArguments) -> CommandReply? {
         var answer: CommandReply?
         execute(arguments, session: .localAdministrator) { answer = $0 }
         return answer
@@ -68,7 +68,7 @@ extension Monitor {
     /// Reads everything that a monitor reads at startup, and changes nothing.
     /// - Throws: ``MonitorStartError`` with the reason why a monitor would not start.
     @discardableResult
-    public static func tryStart(
+    package static func tryStart(
         on store: any KeyValueReader, name: String? = nil, options: MonitorOptions = MonitorOptions()
     ) throws -> Monitor {
         let monmap = try MonMap.stored(in: store)

@@ -5,22 +5,22 @@ import MonitorStore
 import NIOCore
 
 /// The contents of a new store, made by `--mkfs` (`Monitor::mkfs`).
-public struct MonitorMkfs: Sendable {
+package struct MonitorMkfs: Sendable {
     /// The new cluster's map: epoch 0, with every monitor's address.
-    public var monmap: MonMap
+    package var monmap: MonMap
     /// The contents of the keyring file, with the key of `mon.`; nil without authentication.
-    public var keyring: ByteBuffer?
+    package var keyring: ByteBuffer?
     /// The first OSD map of the cluster, if one is given.
-    public var osdmap: ByteBuffer?
+    package var osdmap: ByteBuffer?
 
-    public init(monmap: MonMap, keyring: ByteBuffer?, osdmap: ByteBuffer? = nil) {
+    package init(monmap: MonMap, keyring: ByteBuffer?, osdmap: ByteBuffer? = nil) {
         self.monmap = monmap
         self.keyring = keyring
         self.osdmap = osdmap
     }
 
     /// The keys that Ceph's mkfs writes, in one transaction.
-    public var transaction: StoreTransaction {
+    package var transaction: StoreTransaction {
         var transaction = StoreTransaction()
         transaction.put(MonitorKeys.prefix, "magic", CephEncoder.encode(StoredText.monitorMagic))
         transaction.put(MonitorKeys.prefix, "feature_set", CephEncoder.encode(CompatSet.monitorInitial))
@@ -41,7 +41,7 @@ extension MonMap {
     /// Reads the monmap that a monitor starts with. The store's monmap overrides the configuration
     /// (`obtain_monmap`).
     /// - Throws: ``MonitorStartError`` if the store's monmap is missing or corrupt.
-    public static func stored(in store: any KeyValueReader) throws -> MonMap {
+    package static func stored(in store: any KeyValueReader) throws -> MonMap {
         try MonitorStartError.naming {
             let map = try newest(in: store)
             // ceph-mon saves a peer's monmap here before it restarts on the new addresses that the map gives it.

@@ -9,11 +9,11 @@ import NIOCore
 /// A value that has been overwritten since is known if the Paxos log still has the transaction that wrote it.
 /// A service's `last_committed` is derived from its later versions. Keys that the log does not cover are
 /// reported as unknown.
-public enum PastStore {
+package enum PastStore {
     /// Builds the store as of `version`.
     /// - Parameter version: in `paxos/first_committed … paxos/last_committed`.
     /// - Returns: an in-memory copy, and the keys whose value at that version is no longer known.
-    public static func make(
+    package static func make(
         from store: any KeyValueReader, at version: UInt64
     ) throws -> (store: MemoryStore, unknown: [StoreKey]) {
         let first = try store.version("paxos", "first_committed") ?? 0

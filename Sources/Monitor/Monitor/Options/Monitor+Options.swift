@@ -3,7 +3,7 @@ import MonitorServices
 
 extension Monitor {
     /// Changes options of the running monitor, and updates the values derived from them.
-    public func changeOptions<E: Error>(_ body: (inout MonitorOptions) throws(E) -> Void) throws(E) {
+    package func changeOptions<E: Error>(_ body: (inout MonitorOptions) throws(E) -> Void) throws(E) {
         var changed = options
         try body(&changed)
         options = changed

@@ -6,75 +6,75 @@ import MonitorServices
 
 /// The quorum's state, and the inputs that affect it.
 extension Monitor {
-    public var state: State { member.state }
-    public var monmap: MonMap { member.monmap }
+    package var state: State { member.state }
+    package var monmap: MonMap { member.monmap }
     /// The rank in the monmap; -1 if this monitor is not in it.
-    public var rank: Int { member.rank }
-    public var hasEverJoined: Bool { member.hasEverJoined }
-    public var paxos: Paxos { member.paxos }
-    public var isLeader: Bool { member.isLeader }
-    public var isPeon: Bool { member.isPeon }
-    public var isInQuorum: Bool { member.isInQuorum }
+    package var rank: Int { member.rank }
+    package var hasEverJoined: Bool { member.hasEverJoined }
+    package var paxos: Paxos { member.paxos }
+    package var isLeader: Bool { member.isLeader }
+    package var isPeon: Bool { member.isPeon }
+    package var isInQuorum: Bool { member.isInQuorum }
 
     /// The ranks of the quorum's members; empty outside a quorum.
-    public var quorum: Set<Int> { recordedQuorum?.members ?? member.quorum }
-    public var quorumNames: [String] { quorum.sorted().compactMap(monmap.name(ofRank:)) }
+    package var quorum: Set<Int> { recordedQuorum?.members ?? member.quorum }
+    package var quorumNames: [String] { quorum.sorted().compactMap(monmap.name(ofRank:)) }
     /// The leader's rank; -1 outside a quorum.
-    public var leader: Int { recordedQuorum?.leader ?? member.leader }
-    public var electionEpoch: UInt32 { member.electionEpoch }
+    package var leader: Int { recordedQuorum?.leader ?? member.leader }
+    package var electionEpoch: UInt32 { member.electionEpoch }
     /// The monotonic time at which the quorum was formed.
-    public var quorumSince: Duration { member.quorumState.since }
+    package var quorumSince: Duration { member.quorumState.since }
     package var quorumTime: Duration { member.quorumTime }
     package var agreedTime: ClosedRange<UTime>? { member.timeCheck.agreedTime }
     /// The feature bits that every member's connection has.
-    public var quorumConnectionFeatures: CephFeatures { member.quorumState.terms.features }
-    public var quorumMonFeatures: MonFeatures { member.quorumState.terms.monFeatures }
-    public var quorumMinRelease: CephRelease { member.quorumState.terms.release }
+    package var quorumConnectionFeatures: CephFeatures { member.quorumState.terms.features }
+    package var quorumMonFeatures: MonFeatures { member.quorumState.terms.monFeatures }
+    package var quorumMinRelease: CephRelease { member.quorumState.terms.release }
     /// On the leader: the newest release that every member supports. The cluster may run an older release.
-    public var quorumReach: CephRelease { member.quorumState.terms.reach }
+    package var quorumReach: CephRelease { member.quorumState.terms.reach }
     /// The connection features that a peer needs to join.
-    public var requiredFeatures: CephFeatures { member.featureRequirements.connections }
+    package var requiredFeatures: CephFeatures { member.featureRequirements.connections }
 
     /// The addresses at which this monitor listens, set before it starts. If the monmap differs, the monitor
     /// asks the leader to update it. An empty vector disables that comparison.
-    public var listeningAddresses: EntityAddressVector {
+    package var listeningAddresses: EntityAddressVector {
         get { member.ownEntry.listeningAddresses }
         set { member.ownEntry.listeningAddresses = newValue }
     }
 
     /// The error message if this monitor was removed from the monmap and must not start.
-    public var removal: String? { member.ownEntry.removalReason }
+    package var removal: String? { member.ownEntry.removalReason }
 
     /// An explanation for the operator of why there is no quorum; nil in a quorum.
-    public var whyNoQuorum: String? { member.prober.whyNoQuorum }
+    package var whyNoQuorum: String? { member.prober.whyNoQuorum }
 
     /// The result of probing a monitor; nil if there is none yet, or if this monitor is in a quorum.
-    public func probeResult(of name: String) -> ProbeResult? {
+    package func probeResult(of name: String) -> ProbeResult? {
         monmap.monitors[name].flatMap { member.prober.results[$0.publicAddresses] }
     }
 
     /// Records the result of an attempt to reach another monitor.
-    public func record(_ result: ProbeResult, at addresses: EntityAddressVector) {
+    package func record(_ result: ProbeResult, at addresses: EntityAddressVector) {
         member.prober.record(result, at: addresses)
     }
 
     /// Handles a failed authentication with another monitor, whose `mon.` key differs.
-    public func peerRefuses(_ addresses: EntityAddressVector) {
+    package func peerRefuses(_ addresses: EntityAddressVector) {
         member.prober.recordWrongKey(at: addresses)
         peerReset(addresses)
     }
 
     /// Handles a broken connection to or from another monitor.
-    public func peerReset(_ addresses: EntityAddressVector) { member.peerReset(addresses) }
+    package func peerReset(_ addresses: EntityAddressVector) { member.peerReset(addresses) }
 
     /// Adds a peer to probe, and returns the reply for the operator.
     /// - Parameter text: an address; without a port, Ceph's default ports apply.
-    public func addBootstrapHint(_ text: String) throws(CommandError) -> String {
+    package func addBootstrapHint(_ text: String) throws(CommandError) -> String {
         try Self.reply(member.prober.addHint(text), toHint: text)
     }
 
     /// Adds a peer to probe, given as an address vector such as `[v2:…,v1:…]`.
-    public func addBootstrapHint(vector text: String) throws(CommandError) -> String {
+    package func addBootstrapHint(vector text: String) throws(CommandError) -> String {
         try Self.reply(member.prober.addHint(vector: text), toHint: text)
     }
 
@@ -94,10 +94,10 @@ extension Monitor {
     }
 
     /// Takes part in elections again (`quorum enter`).
-    public func enterQuorum() { member.elections.enterQuorum() }
+    package func enterQuorum() { member.elections.enterQuorum() }
 
     /// Stops taking part in elections, so that the other monitors form a quorum without this one (`quorum exit`).
-    public func exitQuorum() { member.elections.exitQuorum() }
+    package func exitQuorum() { member.elections.exitQuorum() }
 }
 
 extension Session {
@@ -111,7 +111,7 @@ extension Session {
 
 extension Monitor {
     /// Sets this monitor's CRUSH location from words such as `datacenter=east`, for the monmap to adopt.
-    public func requestCrushLocation(_ words: [String]) throws {
+    package func requestCrushLocation(_ words: [String]) throws {
         member.request(location: words.isEmpty ? [:] : try MonMemberCommands.location(words))
     }
 

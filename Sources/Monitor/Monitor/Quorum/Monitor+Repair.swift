@@ -5,7 +5,7 @@ import MonitorStore
 
 extension Monitor {
     /// The contents of the empty store into which a monitor copies a peer's. It looks like an interrupted sync.
-    public static func storeToRebuild(_ monmap: MonMap) -> StoreTransaction {
+    package static func storeToRebuild(_ monmap: MonMap) -> StoreTransaction {
         var transaction = MonitorMkfs(monmap: monmap, keyring: nil).transaction
         transaction.erase(MonitorKeys.mkfs, "monmap")
         // A monitor that was removed from the monmap meanwhile must not ask to be added again.
@@ -20,10 +20,10 @@ extension Monitor {
     /// - Parameters:
     ///   - advice: what the operator can do if the other monitors have no quorum.
     ///   - canGoBack: whether the monitor can still run on its old store.
-    public func rebuildStore(advice: String, canGoBack: Bool) {
+    package func rebuildStore(advice: String, canGoBack: Bool) {
         member.rebuildStore(advice: advice, canGoBack: canGoBack)
     }
 
     /// The outcome of the last scrub.
-    public var lastScrub: ScrubRecord { member.scrub.record }
+    package var lastScrub: ScrubRecord { member.scrub.record }
 }

@@ -12,7 +12,7 @@ extension Monitor {
     /// - Parameters:
     ///   - size: the size of the message in bytes.
     ///   - reservation: the message's share of the receive budgets, held until the request is finished.
-    public func receive(
+    package func receive(
         _ message: MessageEnvelope, on connection: ConnectionID, size: Int = 0,
         holding reservation: AnyObject? = nil
     ) {
@@ -21,7 +21,7 @@ extension Monitor {
 
     /// Runs a command for a caller in this process.
     /// - Parameter done: called with the reply, possibly before this method returns.
-    public func execute(
+    package func execute(
         _ arguments: CommandArguments, input: ByteBuffer = ByteBuffer(), session: Session,
         done: @escaping (CommandReply) -> Void
     ) {
@@ -46,7 +46,7 @@ extension Monitor {
     // MARK: Replies
 
     /// Sends the one reply to a request, through the forwarding peon if there is one.
-    public func reply(to request: Request, _ body: any CephMessage) {
+    package func reply(to request: Request, _ body: any CephMessage) {
         guard request.claimReply() else { return }
         let envelope = MessageEnvelope(
             body, tid: request.message.tid, source: EntityName(.mon, Int64(rank)))
@@ -61,7 +61,7 @@ extension Monitor {
 
     /// Replies to a command.
     /// - Parameter version: the Paxos version with the change, if this monitor has not stored it yet.
-    public func reply(to request: Request, _ answer: CommandReply, version: UInt64? = nil) {
+    package func reply(to request: Request, _ answer: CommandReply, version: UInt64? = nil) {
         guard !request.hasReply, let command = request.message.body.as(MMonCommand.self) else { return }
         var ack = MMonCommandAck(
             result: answer.code, resultString: answer.status, command: command.command, data: answer.output)

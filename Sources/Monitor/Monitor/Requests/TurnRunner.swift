@@ -109,13 +109,13 @@ final class TurnRunner: MonitorComponent {
 
 extension Monitor {
     /// Handles one input to completion. Every callback from the environment goes through this method.
-    public func turn(_ body: () -> Void) { turns.run(body) }
+    package func turn(_ body: () -> Void) { turns.run(body) }
 
     /// Whether earlier turns have left work. Only messages from other monitors may be passed in until it is done.
     package var hasPostponedWork: Bool { turns.hasPostponedWork }
 
     /// The duration of the longest turn in the last one to two minutes.
-    public var longestTurn: Duration { turns.longest }
+    package var longestTurn: Duration { turns.longest }
 
     /// Runs `action` when the requests of this turn are done. Starts a turn if none is running.
     package func atEndOfTurn(_ phase: TurnPhase, _ action: @escaping () -> Void) {

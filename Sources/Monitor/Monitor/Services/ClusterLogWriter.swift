@@ -32,7 +32,7 @@ extension Monitor {
     /// Writes a line to the cluster log (`clog`). The line is committed with the log service's next proposal, and shown
     /// by `ceph -w` and `ceph log last`.
     /// - Parameter canWait: whether the line may wait for other lines, for a tick at most.
-    public func clusterLog(
+    package func clusterLog(
         _ priority: ClogType, channel: String = LogChannel.cluster, canWait: Bool = false, _ text: String
     ) {
         clusterLogWriter.write(priority, channel: channel, canWait: canWait, text)

@@ -6,11 +6,11 @@ extension Monitor {
     /// All commands that a monitor handles.
     static let allCommands: [Command] = MonitorCommands.all + ServiceSet.commands
 
-    public var services: [any PaxosService] { serviceSet.all }
+    package var services: [any PaxosService] { serviceSet.all }
 
     /// Set while more messages are queued. Proposals wait until the flag is cleared, so that they share a
     /// round.
-    public var isGathering: Bool {
+    package var isGathering: Bool {
         get { proposer.isGathering }
         set { proposer.isGathering = newValue }
     }
@@ -21,7 +21,7 @@ extension Monitor {
 
 extension CommandRegistry {
     /// The monitor's commands for each release.
-    public static let ofMonitor = PerRelease { level in
+    package static let ofMonitor = PerRelease { level in
         CommandRegistry(level: level, handlers: Monitor.allCommands)
     }
 }

@@ -3,8 +3,8 @@ import MonitorServices
 
 /// The addresses that a monitor had before it moved, and the clients that still use them because of an old
 /// `ceph.conf`.
-public struct FormerAddresses: Sendable {
-    public private(set) var all: [EntityAddressVector] = []
+package struct FormerAddresses: Sendable {
+    package private(set) var all: [EntityAddressVector] = []
     /// When a client last connected to a former address.
     private(set) var lastUse = UTime.zero
     /// When each client, such as `osd.3 at 10.0.0.3`, last connected to a former address.
@@ -15,7 +15,7 @@ public struct FormerAddresses: Sendable {
     /// The maximum number of entries in `visitors`.
     static let clientLimit = 1000
 
-    public init() {}
+    package init() {}
 
     mutating func add(_ addresses: EntityAddressVector, at time: UTime) {
         if !all.contains(addresses) { all.append(addresses) }
@@ -49,9 +49,9 @@ public struct FormerAddresses: Sendable {
 /// The file `former_addresses` in the data directory lets a restarted monitor keep listening at those
 /// addresses.
 extension FormerAddresses {
-    public static let file = "former_addresses"
+    package static let file = "former_addresses"
 
-    public init(text: String) {
+    package init(text: String) {
         for line in text.split(separator: "\n") {
             let words = line.split(separator: " ", maxSplits: 2).map(String.init)
             guard words.count > 1 else { continue }

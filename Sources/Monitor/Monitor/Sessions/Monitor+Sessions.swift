@@ -5,7 +5,7 @@ import MonitorServices
 
 /// The sessions, for the environment and the services.
 extension Monitor {
-    public var sessions: [ConnectionID: Session] { sessionTable.sessions }
+    package var sessions: [ConnectionID: Session] { sessionTable.sessions }
 
     /// All sessions, oldest first.
     package var sessionsInOrder: [Session] { sessionTable.inOrder }
@@ -14,14 +14,14 @@ extension Monitor {
     package var isOutForTooLong: Bool { sessionTable.isOutForTooLong }
 
     /// The addresses that this monitor had before it moved, and the clients that still use them.
-    public var formerAddresses: FormerAddresses {
+    package var formerAddresses: FormerAddresses {
         get { formerAddressKeeper.formerAddresses }
         set { formerAddressKeeper.restore(newValue) }
     }
 
-    public func sessionOpened(_ session: Session) { sessionTable.open(session) }
+    package func sessionOpened(_ session: Session) { sessionTable.open(session) }
 
-    public func sessionClosed(_ connection: ConnectionID) { sessionTable.close(connection) }
+    package func sessionClosed(_ connection: ConnectionID) { sessionTable.close(connection) }
 
     /// Handles a client that has authenticated through messages.
     package func sessionAuthenticated(_ session: Session, withMonMap epoch: UInt32) {

@@ -4,23 +4,23 @@ import MonitorServices
 import SystemSupport
 
 /// Runs the daemon from the command line to the exit code.
-public enum Launcher {
+package enum Launcher {
     /// A parsed invocation. The process has already switched to its final user, except for `--check`.
-    public struct Job: Sendable {
+    package struct Job: Sendable {
         let configuration: DaemonConfiguration
         let privileges: Privileges
 
         var notes: [String] { privileges.note.map { [$0] } ?? [] }
     }
 
-    public enum Preparation: Sendable {
+    package enum Preparation: Sendable {
         case ended(Int32)
         case ready(Job)
     }
 
     /// Runs the steps that must precede the creation of a second thread: setting a private `umask`, and
     /// switching to the configured user.
-    public static func prepare(_ arguments: [String], environment: [String: String]) -> Preparation {
+    package static func prepare(_ arguments: [String], environment: [String: String]) -> Preparation {
         umask(0o077)
         do {
             let commandLine = try MonitorCommandLine(
@@ -79,7 +79,7 @@ public enum Launcher {
     }
 
     /// - Returns: the process's exit code.
-    public static func run(_ job: Job) async -> Int32 {
+    package static func run(_ job: Job) async -> Int32 {
         do {
             return try await perform(job)
         } catch {

@@ -1,7 +1,7 @@
 import CephEncoding
 
 extension MonitorCommandLine {
-    public static let usage = """
+    package static let usage = """
         usage: swift-ceph-mon -i ID [options]
 
         Runs a Ceph monitor. Replaces ceph-mon and accepts its options.

@@ -2,9 +2,9 @@ import CephCluster
 import CephEncoding
 
 /// `ceph-mon`'s command line (src/ceph_mon.cc, src/common/ceph_argparse.cc).
-public struct MonitorCommandLine: Sendable {
+package struct MonitorCommandLine: Sendable {
     /// The task for this call.
-    public enum Task: Sendable {
+    package enum Task: Sendable {
         case run
         case makeStore
         case check
@@ -18,49 +18,49 @@ public struct MonitorCommandLine: Sendable {
         case showOption(String)
     }
 
-    public var task = Task.run
-    public var id: String?
-    public var cluster: String?
+    package var task = Task.run
+    package var id: String?
+    package var cluster: String?
     /// A list of paths, of which the first readable one is used.
-    public var configurationFile: String?
+    package var configurationFile: String?
     /// `--no-config-file`: reads only a file that is named explicitly.
-    public var skipsDefaultFiles = false
+    package var skipsDefaultFiles = false
     /// `--show-args`: prints the arguments before the task begins.
-    public var showsArguments = false
+    package var showsArguments = false
     /// The input files for `--mkfs`.
-    public var monMap: String?
-    public var keyring: String?
-    public var osdMap: String?
+    package var monMap: String?
+    package var keyring: String?
+    package var osdMap: String?
     /// The release at which a new cluster begins.
-    public var release: CephRelease?
-    public var compact = false
-    public var forceSync = false
-    public var reallyMeanIt = false
+    package var release: CephRelease?
+    package var compact = false
+    package var forceSync = false
+    package var reallyMeanIt = false
     /// Whether to read the `mon.` key from the data directory (`--use-mon-keyring`).
-    public var prefersKeyring = false
+    package var prefersKeyring = false
     /// `-f`: stay in the foreground; `-d`: also write no log file.
-    public var isForeground = false
-    public var logsToStandardError = false
+    package var isForeground = false
+    package var logsToStandardError = false
     /// This monitor's site in a stretch cluster, as `TYPE=BUCKET` pairs.
-    public var crushLocation: [String] = []
+    package var crushLocation: [String] = []
     /// `HOST:PORT` of the server for Prometheus and health checks.
-    public var metricsAddress: String?
+    package var metricsAddress: String?
     /// Whether the metrics server also serves the status page to other hosts.
-    public var showsPage = false
-    public var logsJSON = false
+    package var showsPage = false
+    package var logsJSON = false
     /// The options and their values, in the given order.
-    public var options: [(name: String, value: String)] = []
+    package var options: [(name: String, value: String)] = []
     /// The options from `CEPH_ARGS`.
-    public var environmentOptions: [(name: String, value: String)] = []
+    package var environmentOptions: [(name: String, value: String)] = []
     /// The defaults from `--default-NAME=VALUE`, which apply if no other source sets the option.
-    public var defaults: [(name: String, value: String)] = []
+    package var defaults: [(name: String, value: String)] = []
     /// One warning for each ignored argument.
-    public var notes: [String] = []
+    package var notes: [String] = []
     private var isCheck = false
 
     /// - Parameter environment: the arguments in `CEPH_ARGS`, which `arguments` override.
     /// - Throws: ``UsageError`` if an argument is unknown or malformed.
-    public init(_ arguments: [String], after environment: [String] = []) throws {
+    package init(_ arguments: [String], after environment: [String] = []) throws {
         try takeAll(environment)
         (environmentOptions, options) = (options, [])
         try takeAll(arguments)
@@ -247,8 +247,8 @@ public struct MonitorCommandLine: Sendable {
 }
 
 /// An error in the command line or the configuration.
-public struct UsageError: Error, CustomStringConvertible {
-    public let description: String
+package struct UsageError: Error, CustomStringConvertible {
+    package let description: String
     /// The process's exit status.
     let status: Int32
 

@@ -11,42 +11,42 @@ import NIOCore
 /// Keys, capabilities and global ids (src/mon/AuthMonitor.h).
 ///
 /// A version of `auth` is a list of changes; `full_N` holds every key as of a version.
-public final class AuthService: ServiceState, PaxosService {
+package final class AuthService: ServiceState, PaxosService {
     /// All committed keys, and the limit up to which global ids may be allocated.
-    public private(set) var state = AuthFull()
+    package private(set) var state = AuthFull()
     /// The changes of the next version.
-    public private(set) var pending: [AuthMonitorIncremental] = []
+    package private(set) var pending: [AuthMonitorIncremental] = []
     /// The cached capability health checks, and the keys for which they were computed.
     var checkedCaps: (secrets: CephMap<AuthEntityName, EntityAuth>, checks: HealthCheckMap)?
     /// The keys with the pending changes, for commands that come before these are committed.
-    public private(set) var pendingKeys = KeyServerData()
+    package private(set) var pendingKeys = KeyServerData()
     /// The monitor's own keyring file, with the key that all monitors share.
-    public var keyring = KeyRing()
+    package var keyring = KeyRing()
     /// Pending keys with which clients have authenticated at this monitor, kept until the keys are promoted.
     var usedPendingKeys: CephMap<AuthEntityName, CryptoKey> = [:]
     /// `--use-mon-keyring`: whether the `mon.` key in the keyring file overrides the cluster's.
-    public var prefersKeyring = false
+    package var prefersKeyring = false
     private var globalIDs = GlobalIDSource()
     private var waitingForGlobalIDs: [(UInt64?) -> Void] = []
     private var pendingMaxGlobalID: UInt64 = 0
     /// `auth_*` and `ms_*_mode`, as the daemon's options have them.
-    public var policy = AuthPolicy()
+    package var policy = AuthPolicy()
     /// Called with the keys when they have changed, because other threads authenticate connections.
-    public var onKeysChanged: ((KeyServer?) -> Void)?
+    package var onKeysChanged: ((KeyServer?) -> Void)?
 
-    public static var commands: [Command] {
+    package static var commands: [Command] {
         [
             AuthReadCommands.commands, AuthEntityCommands.commands, FSAuthorizeCommand.commands,
             KeyRotationCommands.commands, PendingKeyCommands.commands,
         ].flatMap(\.self)
     }
 
-    public func handles(_ message: any CephMessage) -> Bool {
+    package func handles(_ message: any CephMessage) -> Bool {
         message is MMonGlobalID || message is MMonUsedPendingKeys
     }
 
     /// All keys as they are now; nil before the first commit.
-    public var keyServer: KeyServer? {
+    package var keyServer: KeyServer? {
         guard lastCommitted > 0 else { return nil }
         var server = KeyServer(data: state.keys, keyring: keyring, ciphers: ciphers)
         server.prefersKeyring = prefersKeyring
@@ -57,9 +57,9 @@ public final class AuthService: ServiceState, PaxosService {
 
     // MARK: State
 
-    public func forgetState() { state = AuthFull() }
+    package func forgetState() { state = AuthFull() }
 
-    public func updateFromPaxos() throws {
+    package func updateFromPaxos() throws {
         guard lastCommitted > state.keys.version else { return }
         let latest = try number("full_latest")
         if latest > state.keys.version {
@@ -93,7 +93,7 @@ public final class AuthService: ServiceState, PaxosService {
         }
     }
 
-    public func createInitial() throws {
+    package func createInitial() throws {
         try createPending()
         rotateIfDue()
         if policy.clusterMethods.contains(.cephx) || policy.serviceMethods.contains(.cephx) {
@@ -116,13 +116,13 @@ public final class AuthService: ServiceState, PaxosService {
         }
     }
 
-    public func createPending() throws {
+    package func createPending() throws {
         pending = []
         pendingKeys = state.keys
         pendingMaxGlobalID = state.maxGlobalID
     }
 
-    public func encodePending(into transaction: inout StoreTransaction) throws {
+    package func encodePending(into transaction: inout StoreTransaction) throws {
         let version = lastCommitted + 1
         put(version, context.encoded(AuthVersion(pending)), into: &transaction)
         putLastCommitted(version, into: &transaction)
@@ -131,18 +131,18 @@ public final class AuthService: ServiceState, PaxosService {
         if lastCommitted == 0 { transaction.put(name, "format_version", version: AuthVersion.formatVersion) }
     }
 
-    public func read(_ proposal: StoreTransaction) throws {
+    package func read(_ proposal: StoreTransaction) throws {
         guard let version = try next(AuthVersion.self, in: proposal) else { return }
         var next = state
         try next.apply(version)
     }
 
-    public func encodeFull(into transaction: inout StoreTransaction) throws {
+    package func encodeFull(into transaction: inout StoreTransaction) throws {
         guard state.keys.version > 0 else { return }
         putFull(state.keys.version, context.encoded(state), into: &transaction)
     }
 
-    public func dumpReport(to formatter: inout CephFormatter) {
+    package func dumpReport(to formatter: inout CephFormatter) {
         formatter.object("auth") {
             $0.int("first_committed", firstCommitted)
             $0.int("last_committed", lastCommitted)
@@ -150,7 +150,7 @@ public final class AuthService: ServiceState, PaxosService {
         }
     }
 
-    public func trimTarget() throws -> UInt64 {
+    package func trimTarget() throws -> UInt64 {
         // Only the newest version is ever requested.
         let kept = context.tunables.maxJoinDrift * 2
         let latest = try number("full_latest")
@@ -159,7 +159,7 @@ public final class AuthService: ServiceState, PaxosService {
 
     // MARK: Messages
 
-    public func prepare(_ request: Request) throws -> RequestOutcome {
+    package func prepare(_ request: Request) throws -> RequestOutcome {
         if let message = request.message.body as? MMonUsedPendingKeys {
             return try replaceKeys(usedPending: message.keys) ? .changed() : .replied
         }
@@ -205,14 +205,14 @@ public final class AuthService: ServiceState, PaxosService {
     // MARK: Changes
 
     /// Adds a change of the keys to the next version.
-    public func add(_ change: KeyServerData.Incremental) throws {
+    package func add(_ change: KeyServerData.Incremental) throws {
         try pendingKeys.apply(change)
         pending.append(AuthMonitorIncremental(change, level: context.release))
     }
 
     // MARK: Rotating keys
 
-    public func tick() {
+    package func tick() {
         guard isWriteable else { return }
         let rotated = context.agreedTime != nil && rotateIfDue()
         let extended = extendGlobalIDsIfDue()
@@ -226,7 +226,7 @@ public final class AuthService: ServiceState, PaxosService {
         if rotated || extended || replaced || health(of: pendingKeys) != storedHealth { proposeNow() }
     }
 
-    public func onActive() {
+    package func onActive() {
         // A single monitor gets here while it is still committing a value that it accepted before a restart.
         guard paxos.state != .writingPrevious else {
             return paxos.waitForActive { [self] reason in if reason == .ready { onActive() } }
@@ -267,7 +267,7 @@ public final class AuthService: ServiceState, PaxosService {
 
     // MARK: Global ids
 
-    public func tickAsMember() {
+    package func tickAsMember() {
         if context.isPeon {
             let used = usedPendingKeys
             if !used.isEmpty { context.sendToLeader(MMonUsedPendingKeys(keys: used)) }
@@ -289,7 +289,7 @@ public final class AuthService: ServiceState, PaxosService {
 
     /// Allocates an unused global id from this monitor's share. The call may wait until more ids are committed; `use`
     /// gets nil if there is no quorum.
-    public func allocateGlobalID(_ use: @escaping (UInt64?) -> Void) {
+    package func allocateGlobalID(_ use: @escaping (UInt64?) -> Void) {
         // A client that was sent to another monitor must not be accepted here again immediately.
         guard !context.isOutForTooLong else { return use(nil) }
         if let id = takeGlobalID() {
@@ -323,7 +323,7 @@ public final class AuthService: ServiceState, PaxosService {
         while !waitingForGlobalIDs.isEmpty, let id = takeGlobalID() { waitingForGlobalIDs.removeFirst()(id) }
     }
 
-    public func onRestart() {
+    package func onRestart() {
         for use in waitingForGlobalIDs { use(nil) }
         waitingForGlobalIDs = []
     }

@@ -5,7 +5,7 @@ import MonitorStore
 /// The life cycle of the leader's pending state: it is created when Paxos is active, changed by requests,
 /// proposed, and created again.
 extension PaxosService {
-    public var isWriteable: Bool { isActive && hasPending && !hasToWait }
+    package var isWriteable: Bool { isActive && hasPending && !hasToWait }
     /// Whether new changes must wait because a due change has to be proposed alone.
     private var hasToWait: Bool { isProposalDue && (!gathersChanges || singleRounds > 0) }
 
@@ -80,7 +80,7 @@ extension PaxosService {
 
     /// Calls `action` once the current pending state is committed (`wait_for_finished_proposal`), or with
     /// `again` if this monitor loses the leadership first.
-    public func whenCommitted(_ action: @escaping (WakeReason) -> Void) { waitingForCommit.add(action) }
+    package func whenCommitted(_ action: @escaping (WakeReason) -> Void) { waitingForCommit.add(action) }
 
     // MARK: Proposing
 
@@ -94,13 +94,13 @@ extension PaxosService {
     }
 
     /// How long changes wait to be batched with others (``VersionPace``).
-    public var gatheringDelay: Duration {
+    package var gatheringDelay: Duration {
         guard lastCommitted > 1 else { return .zero }
         return pace.delay(at: environment.monotonicTime, context.tunables, isAdaptive: isAwaited)
     }
 
     /// Proposes after the service's proposal delay.
-    public func proposeWhenDue() {
+    package func proposeWhenDue() {
         guard singleRounds == 0 else { return proposeNow() }
         noteChanger()
         if let delay = proposalDelay() { propose(after: delay) }
@@ -121,7 +121,7 @@ extension PaxosService {
     }
 
     /// Proposes at the end of this turn, or as soon as the service's previous proposal is committed.
-    public func proposeNow() {
+    package func proposeNow() {
         noteChanger()
         markProposalDue()
     }

@@ -16,7 +16,7 @@ import MonitorStore
 ///
 /// Unlike in Ceph, a proposal starts at the end of a turn, after every request that was waiting for the
 /// service has been handled. All requests that queue up during one round therefore share the next round.
-public protocol PaxosService: ServiceState {
+package protocol PaxosService: ServiceState {
     // MARK: State
 
     /// Reads the changes committed since the last call. Called at startup and after every commit that changes
@@ -121,47 +121,47 @@ public protocol PaxosService: ServiceState {
 // Defaults of the optional hooks. The hooks that load, change and encode the state have no default, and neither
 // has `commands`, so that a service that misspells one does not compile.
 extension PaxosService {
-    public var keepsVersions: Bool { true }
-    public func checkNewest() throws {}
-    public func postPaxosUpdate() {}
-    public var hasInitialState: Bool { true }
-    public func prepareToEncode() -> Bool { true }
-    public func encodeFull(into transaction: inout StoreTransaction) throws {}
-    public func shouldStashFull() -> Bool {
+    package var keepsVersions: Bool { true }
+    package func checkNewest() throws {}
+    package func postPaxosUpdate() {}
+    package var hasInitialState: Bool { true }
+    package func prepareToEncode() -> Bool { true }
+    package func encodeFull(into transaction: inout StoreTransaction) throws {}
+    package func shouldStashFull() -> Bool {
         guard let latest = try? number("full_latest") else { return true }
         return latest == 0 || lastCommitted &- latest > context.tunables.stashFullInterval
     }
-    public func proposalDelay() -> Duration? { gatheringDelay }
-    public var isAwaited: Bool { true }
-    public var publishingCost: Duration { .zero }
-    public var storesFullVersions: Bool { false }
-    public var gathersChanges: Bool { true }
-    public func trimTarget() throws -> UInt64 { 0 }
-    public func encodeTrimExtra(into transaction: inout StoreTransaction, first: UInt64) throws {}
-    public func onActive() {}
-    public func onRestart() {}
-    public func forgetBeacons() {}
-    public func onShutdown() {}
-    public func tick() {}
-    public func tickAsMember() {}
-    public func handles(_ message: any CephMessage) -> Bool { false }
-    public func preprocess(_ request: Request) throws -> Bool { false }
-    public func isBehind(_ request: Request, _ version: UInt64) -> RequestOutcome? { nil }
-    public func mayChange(_ request: Request) throws -> Bool { true }
-    public func change(_ request: Request, _ handler: () throws -> RequestOutcome) throws -> RequestOutcome {
+    package func proposalDelay() -> Duration? { gatheringDelay }
+    package var isAwaited: Bool { true }
+    package var publishingCost: Duration { .zero }
+    package var storesFullVersions: Bool { false }
+    package var gathersChanges: Bool { true }
+    package func trimTarget() throws -> UInt64 { 0 }
+    package func encodeTrimExtra(into transaction: inout StoreTransaction, first: UInt64) throws {}
+    package func onActive() {}
+    package func onRestart() {}
+    package func forgetBeacons() {}
+    package func onShutdown() {}
+    package func tick() {}
+    package func tickAsMember() {}
+    package func handles(_ message: any CephMessage) -> Bool { false }
+    package func preprocess(_ request: Request) throws -> Bool { false }
+    package func isBehind(_ request: Request, _ version: UInt64) -> RequestOutcome? { nil }
+    package func mayChange(_ request: Request) throws -> Bool { true }
+    package func change(_ request: Request, _ handler: () throws -> RequestOutcome) throws -> RequestOutcome {
         try handler()
     }
-    public func prepare(_ request: Request) throws -> RequestOutcome { .replied }
-    public func healthChecks() -> HealthCheckMap { storedHealth }
-    public func dumpReport(to formatter: inout CephFormatter) {}
-    public func reportParts() -> [DocumentPart] { [.small { self.dumpReport(to: &$0) }] }
-    public func checkSubscriptions(of session: Session) {}
-    public func didPublish() {}
+    package func prepare(_ request: Request) throws -> RequestOutcome { .replied }
+    package func healthChecks() -> HealthCheckMap { storedHealth }
+    package func dumpReport(to formatter: inout CephFormatter) {}
+    package func reportParts() -> [DocumentPart] { [.small { self.dumpReport(to: &$0) }] }
+    package func checkSubscriptions(of session: Session) {}
+    package func didPublish() {}
 }
 
 extension PaxosService {
     /// Whether the service's state may be read at `version` or later.
-    public func isReadable(_ version: UInt64 = 0) -> Bool { hasCommitted(version) && paxos.isReadable() }
+    package func isReadable(_ version: UInt64 = 0) -> Bool { hasCommitted(version) && paxos.isReadable() }
 
     /// A service without an initial state is complete, and empty, before its first version.
     package func hasCommitted(_ version: UInt64) -> Bool {

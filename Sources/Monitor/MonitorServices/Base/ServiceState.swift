@@ -8,17 +8,17 @@ import NIOCore
 open class ServiceState {
     package unowned let context: any ServiceContext
     /// The service's prefix in the store, such as `osdmap`.
-    public let name: String
+    package let name: String
 
     /// The values of `NAME/first_committed` and `NAME/last_committed`.
-    public internal(set) var firstCommitted: UInt64 = 0
-    public internal(set) var lastCommitted: UInt64 = 0
-    public internal(set) var formatVersion: UInt64 = 0
+    package internal(set) var firstCommitted: UInt64 = 0
+    package internal(set) var lastCommitted: UInt64 = 0
+    package internal(set) var formatVersion: UInt64 = 0
 
     /// Whether this monitor, as leader, has a pending state.
-    public internal(set) var hasPending = false
+    package internal(set) var hasPending = false
     /// Whether a proposal of this service is in progress.
-    public internal(set) var isProposing = false
+    package internal(set) var isProposing = false
     var proposalTimer: (id: TimerID, due: Duration)?
     var isProposalDue = false
     var pace = VersionPace()
@@ -41,12 +41,12 @@ open class ServiceState {
         self.name = name
     }
 
-    public var environment: any Environment { context.environment }
-    public var store: any KeyValueReader { context.environment.store }
+    package var environment: any Environment { context.environment }
+    package var store: any KeyValueReader { context.environment.store }
     var paxos: Paxos { context.paxos }
 
     /// Whether Paxos is running and this service has no proposal in progress.
-    public var isActive: Bool { !isProposing && (paxos.isActive || paxos.isUpdating || paxos.isWriting) }
+    package var isActive: Bool { !isProposing && (paxos.isActive || paxos.isUpdating || paxos.isWriting) }
 
     func cancelProposalTimer() {
         if let proposalTimer { environment.cancel(proposalTimer.id) }
@@ -55,33 +55,33 @@ open class ServiceState {
 
     // MARK: Keys
 
-    public func value(_ key: String) throws -> ByteBuffer? { try store.value(of: StoreKey(name, key)) }
-    public func value(_ version: UInt64) throws -> ByteBuffer? { try value(String(version)) }
-    public func number(_ key: String) throws -> UInt64 { try store.version(name, key) ?? 0 }
+    package func value(_ key: String) throws -> ByteBuffer? { try store.value(of: StoreKey(name, key)) }
+    package func value(_ version: UInt64) throws -> ByteBuffer? { try value(String(version)) }
+    package func number(_ key: String) throws -> UInt64 { try store.version(name, key) ?? 0 }
 
     /// The key of a full state: `full_N`.
-    public func fullKey(_ version: UInt64) -> String { "full_\(version)" }
+    package func fullKey(_ version: UInt64) -> String { "full_\(version)" }
 
     // MARK: Transactions
 
-    public func putLastCommitted(_ version: UInt64, into transaction: inout StoreTransaction) {
+    package func putLastCommitted(_ version: UInt64, into transaction: inout StoreTransaction) {
         transaction.put(name, "last_committed", version: version)
         // The very first version also sets `first_committed`.
         if firstCommitted == 0 { transaction.put(name, "first_committed", version: version) }
     }
 
-    public func put(_ version: UInt64, _ value: ByteBuffer, into transaction: inout StoreTransaction) {
+    package func put(_ version: UInt64, _ value: ByteBuffer, into transaction: inout StoreTransaction) {
         transaction.put(name, version, value)
     }
 
     /// Stores a full state and marks it as the latest (`put_version_full`, `put_version_latest_full`).
-    public func putFull(_ version: UInt64, _ value: ByteBuffer, into transaction: inout StoreTransaction) {
+    package func putFull(_ version: UInt64, _ value: ByteBuffer, into transaction: inout StoreTransaction) {
         transaction.put(name, fullKey(version), value)
         putLatestFull(version, into: &transaction)
     }
 
     /// Marks `full_VERSION` as the latest full state (`put_version_latest_full`).
-    public func putLatestFull(_ version: UInt64, into transaction: inout StoreTransaction) {
+    package func putLatestFull(_ version: UInt64, into transaction: inout StoreTransaction) {
         transaction.put(name, "full_latest", version: version)
     }
 }

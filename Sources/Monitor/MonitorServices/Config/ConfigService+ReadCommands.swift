@@ -96,7 +96,7 @@ extension ConfigMap.Section {
 
 extension MonMap {
     /// The monitors' addresses, in the format of `mon_host` in a `ceph.conf`.
-    public var hostsText: String {
+    package var hostsText: String {
         monitors.map { name, info in info.publicAddresses.minimalText }.joined(separator: " ")
     }
 }

@@ -8,9 +8,9 @@ import NIOCore
 ///
 /// The options and their history are stored in the ``KeyValueService``, one key per option. The service's own prefix
 /// holds only the number of changes.
-public final class ConfigService: ServiceState, PaxosService {
+package final class ConfigService: ServiceState, PaxosService {
     /// The configuration as of the last commit.
-    public private(set) var map = ConfigMap()
+    package private(set) var map = ConfigMap()
     /// The stored options by key, without `config/`.
     private var current: CephMap<String, ByteBuffer> = [:]
     private var loadedVersion: UInt64?
@@ -23,25 +23,25 @@ public final class ConfigService: ServiceState, PaxosService {
     /// Keys in a format that this release does not use. They are corrected with the next change, or on the next tick.
     private var pendingCleanup: CephMap<String, ByteBuffer?> = [:]
 
-    public static var commands: [Command] { configCommands }
-    public func handles(_ message: any CephMessage) -> Bool { message is MGetConfig }
+    package static var commands: [Command] { configCommands }
+    package func handles(_ message: any CephMessage) -> Bool { message is MGetConfig }
 
     var keys: KeyValueService { context.service(KeyValueService.self) }
 
     // MARK: Loading
 
-    public var keepsVersions: Bool { false }
+    package var keepsVersions: Bool { false }
 
-    public func updateFromPaxos() throws {
+    package func updateFromPaxos() throws {
         guard lastCommitted != loadedVersion else { return }
         loadedVersion = lastCommitted
         try load()
     }
 
-    public func forgetState() { loadedVersion = nil }
+    package func forgetState() { loadedVersion = nil }
 
     /// Reads the stored values again after the set of known options has changed.
-    public func reload() throws { try load() }
+    package func reload() throws { try load() }
 
     private func load() throws {
         let stored = try keys.stored(beginningWith: ConfigMap.keyPrefix)
@@ -115,25 +115,25 @@ public final class ConfigService: ServiceState, PaxosService {
 
     // MARK: Changing
 
-    public func createInitial() throws { pending = [:] }
+    package func createInitial() throws { pending = [:] }
 
-    public func createPending() throws {
+    package func createPending() throws {
         pending = [:]
         pendingDescription = ""
     }
 
-    public func encodePending(into transaction: inout StoreTransaction) throws {
+    package func encodePending(into transaction: inout StoreTransaction) throws {
         putLastCommitted(lastCommitted + 1, into: &transaction)
     }
 
     /// A proposal holds only counters. The options are in the proposal of the ``KeyValueService``.
-    public func read(_ proposal: StoreTransaction) throws {}
+    package func read(_ proposal: StoreTransaction) throws {}
 
-    public func shouldStashFull() -> Bool { false }
-    public func proposalDelay() -> Duration? { .zero }
+    package func shouldStashFull() -> Bool { false }
+    package func proposalDelay() -> Duration? { .zero }
 
     /// A few old versions are kept, though none is needed.
-    public func trimTarget() throws -> UInt64 { lastCommitted > 5 ? lastCommitted - 5 : 0 }
+    package func trimTarget() throws -> UInt64 { lastCommitted > 5 ? lastCommitted - 5 : 0 }
 
     /// Drops pending changes that would change nothing.
     /// - Returns: whether any are left.
@@ -171,14 +171,14 @@ public final class ConfigService: ServiceState, PaxosService {
         proposeNow()
     }
 
-    public func tick() {
+    package func tick() {
         guard isWriteable, keys.isWriteable, !pendingCleanup.isEmpty else { return }
         proposeWithKeys()
     }
 
     // MARK: Subscribers
 
-    public func preprocess(_ request: Request) throws -> Bool {
+    package func preprocess(_ request: Request) throws -> Bool {
         guard let message = request.message.body as? MGetConfig else { return false }
         let values = values(for: message.name, host: message.host, deviceClass: message.deviceClass)
         context.reply(to: request, MConfig(config: values))
@@ -188,7 +188,7 @@ public final class ConfigService: ServiceState, PaxosService {
     private static let subscription = "config"
 
     /// Sends a session its options if they differ from those it has.
-    public func checkSubscriptions(of session: Session) {
+    package func checkSubscriptions(of session: Session) {
         guard session.isAuthenticated, let wanted = session.subscriptions[Self.subscription],
             wanted.next <= lastCommitted
         else { return }

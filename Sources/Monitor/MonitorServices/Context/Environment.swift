@@ -8,7 +8,7 @@ import NIOCore
 /// A monitor's access to the outside world. The daemon, the simulator and offline queries each have their own
 /// implementation. All calls and callbacks happen on the one thread (or in the one turn) that owns the
 /// monitor.
-public protocol Environment: ConsensusEnvironment {
+package protocol Environment: ConsensusEnvironment {
 
     /// The paths of the corrupt stores that self-repair has replaced and kept.
     func corruptStores() -> [String]
@@ -51,18 +51,18 @@ public protocol Environment: ConsensusEnvironment {
 extension Environment {
 
     // For environments without managers.
-    public func connectToManager(_ addresses: EntityAddressVector) {}
-    public func sendToManager(_ message: MessageEnvelope) {}
-    public func disconnectFromManager() {}
+    package func connectToManager(_ addresses: EntityAddressVector) {}
+    package func sendToManager(_ message: MessageEnvelope) {}
+    package func disconnectFromManager() {}
 
-    public func leaveFormerAddresses() {}
-    public func giveUpMonitors(except known: Set<EntityAddressVector>) {}
-    public func writeOwnLogEntry(_ entry: LogEntry) {}
-    public func writeFile(_ name: String, _ text: String) {}
-    public func didAuthenticate(_ connection: ConnectionID) {}
-    public func silence(of connection: ConnectionID) -> Duration? { nil }
-    public var unsentBytes: Int { 0 }
+    package func leaveFormerAddresses() {}
+    package func giveUpMonitors(except known: Set<EntityAddressVector>) {}
+    package func writeOwnLogEntry(_ entry: LogEntry) {}
+    package func writeFile(_ name: String, _ text: String) {}
+    package func didAuthenticate(_ connection: ConnectionID) {}
+    package func silence(of connection: ConnectionID) -> Duration? { nil }
+    package var unsentBytes: Int { 0 }
 
-    public func corruptStores() -> [String] { [] }
+    package func corruptStores() -> [String] { [] }
 
 }

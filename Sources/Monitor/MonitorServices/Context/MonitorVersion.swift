@@ -1,31 +1,31 @@
 import CephEncoding
 
 /// This project's version, and the Ceph version that is reported when no cluster is known.
-public enum MonitorVersion {
+package enum MonitorVersion {
     /// The version of this project's programs and packages; see `docs/compatibility.md`.
-    public static let own = "0.9.0"
+    package static let own = "0.9.0"
 
-    public static let short = "16.2.15"
-    public static let commit = "618f440892089921c3e944a991122ddc44e60516"
-    public static let release = "pacific"
-    public static let releaseType = "stable"
+    package static let short = "16.2.15"
+    package static let commit = "618f440892089921c3e944a991122ddc44e60516"
+    package static let release = "pacific"
+    package static let releaseType = "stable"
     /// The Ceph version as `ceph --version` prints it.
-    public static let pretty = "ceph version \(short) (\(commit)) \(release) (\(releaseType))"
+    package static let pretty = "ceph version \(short) (\(commit)) \(release) (\(releaseType))"
 }
 
 /// The version string of a Ceph program: `ceph version 18.2.7 (6b0e…) reef (stable)`.
-public struct ProgramVersion: Hashable, Sendable {
-    public var pretty: String
+package struct ProgramVersion: Hashable, Sendable {
+    package var pretty: String
 
-    public init(pretty: String) { self.pretty = pretty }
+    package init(pretty: String) { self.pretty = pretty }
 
     /// The version number, such as `18.2.7`.
-    public var short: String { word(2) }
-    public var commit: String { String(word(3).drop { $0 == "(" }.prefix { $0 != ")" }) }
+    package var short: String { word(2) }
+    package var commit: String { String(word(3).drop { $0 == "(" }.prefix { $0 != ")" }) }
     /// The release that the string names.
-    public var release: CephRelease { CephRelease(name: word(4)) ?? .unknown }
+    package var release: CephRelease { CephRelease(name: word(4)) ?? .unknown }
     /// The release type, such as `stable`.
-    public var type: String { String(word(5).filter { $0 != "(" && $0 != ")" }) }
+    package var type: String { String(word(5).filter { $0 != "(" && $0 != ")" }) }
     /// The components of the version number, such as `[18, 2, 7]`, for comparison.
     package var numbers: [Int] { short.split { !$0.isNumber }.map { Int($0) ?? 0 } }
 
@@ -38,7 +38,7 @@ public struct ProgramVersion: Hashable, Sendable {
     }
 
     /// The version to report for a release if no ceph-mon in the cluster has reported one.
-    public static func typical(of level: CephRelease) -> ProgramVersion {
+    package static func typical(of level: CephRelease) -> ProgramVersion {
         let (number, commit): (String, String) =
             switch level {
             case ...CephRelease.pacific: (MonitorVersion.short, MonitorVersion.commit)

@@ -17,7 +17,7 @@ import NIOCore
 /// | `health` | `quorum` and `leader` merged |
 ///
 /// Its versions have no values of their own: they count changes.
-public final class HealthService: ServiceState, PaxosService {
+package final class HealthService: ServiceState, PaxosService {
     /// The election epoch in which each slow peer last caused an update.
     var slowPeerEpochs: [String: UInt32] = [:]
     static let prefix = "health"
@@ -27,7 +27,7 @@ public final class HealthService: ServiceState, PaxosService {
     /// The committed checks. The leader changes its working copies before the commit; an election reverts them to
     /// these.
     private var committedChecks = (quorum: QuorumHealth(), leader: HealthCheckMap())
-    public private(set) var mutes: CephMap<String, HealthMute> = [:]
+    package private(set) var mutes: CephMap<String, HealthMute> = [:]
     var pendingMutes: CephMap<String, HealthMute> = [:]
 
     /// A cache of the stored values. Reading them after each commit would take longer than the commit.
@@ -51,13 +51,13 @@ public final class HealthService: ServiceState, PaxosService {
     /// Set by the daemon if its store is a LevelDB.
     package var levelDBStore: LevelDBStoreNote?
 
-    public static var commands: [Command] { healthCommands }
+    package static var commands: [Command] { healthCommands }
 
     // MARK: State
 
-    public var keepsVersions: Bool { false }
+    package var keepsVersions: Bool { false }
 
-    public func checkNewest() throws {
+    package func checkNewest() throws {
         for service in context.services { _ = try stored(service.name, HealthCheckMap()) }
     }
 
@@ -66,9 +66,9 @@ public final class HealthService: ServiceState, PaxosService {
         if let changes { known.merge(changes.health) { $1 } } else { known = [:] }
     }
 
-    public func forgetState() { known = [:] }
+    package func forgetState() { known = [:] }
 
-    public func updateFromPaxos() throws {
+    package func updateFromPaxos() throws {
         storedChecks = [:]
         committedChecks = (try stored("quorum", QuorumHealth()), try stored("leader", HealthCheckMap()))
         mutes = try stored("mutes", HealthMutes()).mutes
@@ -97,14 +97,14 @@ public final class HealthService: ServiceState, PaxosService {
     }
 
     /// The first version has no checks and no mutes.
-    public func createInitial() throws {}
+    package func createInitial() throws {}
 
-    public func createPending() throws {
+    package func createPending() throws {
         (quorumChecks, leaderChecks) = committedChecks
         pendingMutes = mutes
     }
 
-    public func encodePending(into transaction: inout StoreTransaction) throws {
+    package func encodePending(into transaction: inout StoreTransaction) throws {
         putLastCommitted(lastCommitted + 1, into: &transaction)
         transaction.put(name, "quorum", context.encoded(quorumChecks))
         transaction.put(name, "leader", context.encoded(leaderChecks))
@@ -114,21 +114,21 @@ public final class HealthService: ServiceState, PaxosService {
         encodeHealth(all, into: &transaction)
     }
 
-    public func read(_ proposal: StoreTransaction) throws {
+    package func read(_ proposal: StoreTransaction) throws {
         _ = try proposal.record(QuorumHealth.self, name, "quorum")
         _ = try proposal.record(HealthCheckMap.self, name, "leader")
         _ = try proposal.record(HealthMutes.self, name, "mutes")
     }
 
     /// Old versions are never read, so only a few are kept.
-    public func trimTarget() throws -> UInt64 { lastCommitted > 5 ? lastCommitted - 5 : 0 }
-    public func shouldStashFull() -> Bool { false }
+    package func trimTarget() throws -> UInt64 { lastCommitted > 5 ? lastCommitted - 5 : 0 }
+    package func shouldStashFull() -> Bool { false }
 
     // MARK: Messages
 
-    public func handles(_ message: any CephMessage) -> Bool { message is MMonHealthChecks }
+    package func handles(_ message: any CephMessage) -> Bool { message is MMonHealthChecks }
 
-    public func prepare(_ request: Request) throws -> RequestOutcome {
+    package func prepare(_ request: Request) throws -> RequestOutcome {
         guard let message = request.message.body as? MMonHealthChecks,
             let rank = context.rank(of: request.session)
         else { return .replied }
@@ -140,7 +140,7 @@ public final class HealthService: ServiceState, PaxosService {
     // MARK: Report
 
     /// The checks of all services, and the mutes.
-    public var report: HealthReport {
+    package var report: HealthReport {
         var all = HealthCheckMap()
         for service in context.services { all.merge(service.healthChecks()) }
         return HealthReport(checks: all, mutes: mutes)
@@ -148,7 +148,7 @@ public final class HealthService: ServiceState, PaxosService {
 
     // MARK: Time
 
-    public func tickAsMember() {
+    package func tickAsMember() {
         if runningSince == nil { runningSince = environment.monotonicTime }
         guard isActive else { return }
         var isChanged = checkMember()
@@ -173,7 +173,7 @@ public final class HealthService: ServiceState, PaxosService {
         return pendingMutes != before
     }
 
-    public func onRestart() {
+    package func onRestart() {
         (quorumChecks, leaderChecks) = committedChecks
         lastSummary = ""
         nextCheck = nil

@@ -8,28 +8,28 @@ import NIOCore
 ///
 /// The values are stored under the prefix `mon_config_key`. Each version of `kv` records the changes that it
 /// made.
-public final class KeyValueService: ServiceState, PaxosService {
+package final class KeyValueService: ServiceState, PaxosService {
     /// The store prefix that holds the current values.
     package static let valuePrefix = "mon_config_key"
 
     /// The changes of the next version; nil erases a key.
-    public private(set) var pending = KeyValueVersion()
+    package private(set) var pending = KeyValueVersion()
 
-    public static var commands: [Command] { keyValueCommands }
+    package static var commands: [Command] { keyValueCommands }
 
     /// Values are read from the store on demand, so there is no state to update or to forget.
-    public func updateFromPaxos() throws {}
-    public func forgetState() {}
+    package func updateFromPaxos() throws {}
+    package func forgetState() {}
 
-    public func createInitial() throws { pending = KeyValueVersion() }
-    public func checkNewest() throws {
+    package func createInitial() throws { pending = KeyValueVersion() }
+    package func checkNewest() throws {
         guard let value = try value(lastCommitted), lastCommitted > 0 else { return }
         _ = try CephDecoder.decode(KeyValueVersion.self, from: value, named: "kv/\(lastCommitted)")
     }
 
-    public func createPending() throws { pending = KeyValueVersion() }
+    package func createPending() throws { pending = KeyValueVersion() }
 
-    public func encodePending(into transaction: inout StoreTransaction) throws {
+    package func encodePending(into transaction: inout StoreTransaction) throws {
         let version = lastCommitted + 1
         putLastCommitted(version, into: &transaction)
         put(version, context.encoded(pending), into: &transaction)
@@ -42,40 +42,40 @@ public final class KeyValueService: ServiceState, PaxosService {
         }
     }
 
-    public func read(_ proposal: StoreTransaction) throws { _ = try next(KeyValueVersion.self, in: proposal) }
+    package func read(_ proposal: StoreTransaction) throws { _ = try next(KeyValueVersion.self, in: proposal) }
 
-    public func trimTarget() throws -> UInt64 {
+    package func trimTarget() throws -> UInt64 {
         lastCommitted > KeyValueVersion.history ? lastCommitted - KeyValueVersion.history : 0
     }
 
-    public func shouldStashFull() -> Bool { false }
+    package func shouldStashFull() -> Bool { false }
 
     /// As in Ceph, keys do not wait for `paxos_propose_interval`.
-    public func proposalDelay() -> Duration? {
+    package func proposalDelay() -> Duration? {
         expected.wait(at: environment.monotonicTime, present: changers.count)
     }
 
     // MARK: Changes, also for other services
 
     /// The committed value of a key.
-    public func storedValue(_ key: String) throws -> ByteBuffer? {
+    package func storedValue(_ key: String) throws -> ByteBuffer? {
         try store.value(of: StoreKey(Self.valuePrefix, key))
     }
 
     /// Committed keys that begin with `prefix`, in order, with their values.
-    public func stored(beginningWith prefix: String) throws -> [(key: String, value: ByteBuffer)] {
+    package func stored(beginningWith prefix: String) throws -> [(key: String, value: ByteBuffer)] {
         try KeyScan(of: store, beginningWith: prefix, keepsValues: true).readAll()
     }
 
     /// Sets a key in the pending version.
-    public func set(_ key: String, to value: ByteBuffer) { pending.changes[key] = .some(value) }
+    package func set(_ key: String, to value: ByteBuffer) { pending.changes[key] = .some(value) }
 
     /// Erases a key in the pending version.
-    public func erase(_ key: String) { pending.changes[key] = .some(nil) }
+    package func erase(_ key: String) { pending.changes[key] = .some(nil) }
 
     /// Erases the keys of a device or daemon that is destroyed (`do_osd_destroy`, `do_mds…`): all that begin
     /// with one of `prefixes`.
-    public func erase(keysWith prefixes: [String]) throws {
+    package func erase(keysWith prefixes: [String]) throws {
         for key in try store.keys(of: Self.valuePrefix) where prefixes.contains(where: key.hasBytePrefix) {
             erase(key)
         }
@@ -85,7 +85,7 @@ public final class KeyValueService: ServiceState, PaxosService {
 
     /// Serves `kv:PREFIX` subscriptions: first all keys with the prefix, then the changes to them
     /// (`check_sub`).
-    public func checkSubscriptions(of session: Session) {
+    package func checkSubscriptions(of session: Session) {
         guard session.followsWrites else { return }
         for name in session.subscriptions.keys where name.hasPrefix("kv:") { sendUpdates(session, name) }
     }

@@ -10,8 +10,8 @@ import NIOCore
 /// A version holds the lines of one commit. Up to 16.2, each has a `full_N` with the summary of the previous version,
 /// which serves `log last` and detects duplicate lines. Since 17, each line also has its own key, and the summary,
 /// which records the range of those keys, is written only periodically.
-public final class LogService: ServiceState, PaxosService {
-    public private(set) var summary = LogSummary()
+package final class LogService: ServiceState, PaxosService {
+    package private(set) var summary = LogSummary()
     /// The lines of the next version by time, equal times in order of arrival.
     var pending: [LogEntry] = []
     private var pendingKeys: Set<LogEntryKey> = []
@@ -23,15 +23,15 @@ public final class LogService: ServiceState, PaxosService {
     /// The last version whose lines are in the log files.
     private var writtenTo: UInt64?
 
-    public static var commands: [Command] { logCommands }
+    package static var commands: [Command] { logCommands }
 
-    public func handles(_ message: any CephMessage) -> Bool { message is MLog }
+    package func handles(_ message: any CephMessage) -> Bool { message is MLog }
 
     // MARK: State
 
-    public func forgetState() { summary = LogSummary() }
+    package func forgetState() { summary = LogSummary() }
 
-    public func updateFromPaxos() throws {
+    package func updateFromPaxos() throws {
         guard lastCommitted > summary.version || lastCommitted == 0 else { return }
         let latest = try number("full_latest")
         if latest > summary.version {
@@ -55,7 +55,7 @@ public final class LogService: ServiceState, PaxosService {
 
     private var maxSummary: Int { context.options.int(.mon_log_max_summary) }
 
-    public func createInitial() throws {
+    package func createInitial() throws {
         pending = []
         add(
             LogEntry(
@@ -64,12 +64,12 @@ public final class LogService: ServiceState, PaxosService {
                 stamp: environment.now, priority: .info, message: "mkfs \(context.monmap.fsid)", channel: ""))
     }
 
-    public func createPending() throws {
+    package func createPending() throws {
         pending = []
         pendingKeys = Set(minimumCapacity: min(pendingKeys.count, 2 * Self.mostLinesAtOnce))
     }
 
-    public func encodePending(into transaction: inout StoreTransaction) throws {
+    package func encodePending(into transaction: inout StoreTransaction) throws {
         let version = lastCommitted + 1
         let lines = context.release < .quincy ? LogVersion(pending) : numberedLines(into: &transaction)
         let value = context.encoded(lines, features: context.quorumConnectionFeatures)
@@ -77,9 +77,9 @@ public final class LogService: ServiceState, PaxosService {
         putLastCommitted(version, into: &transaction)
     }
 
-    public func read(_ proposal: StoreTransaction) throws { _ = try next(LogVersion.self, in: proposal) }
+    package func read(_ proposal: StoreTransaction) throws { _ = try next(LogVersion.self, in: proposal) }
 
-    public func shouldStashFull() -> Bool {
+    package func shouldStashFull() -> Bool {
         guard context.release >= .quincy else { return true }
         guard let latest = try? number("full_latest") else { return true }
         let period: UInt64 = min(
@@ -87,13 +87,13 @@ public final class LogService: ServiceState, PaxosService {
         return lastCommitted &- latest > period
     }
 
-    public func encodeFull(into transaction: inout StoreTransaction) throws {
+    package func encodeFull(into transaction: inout StoreTransaction) throws {
         let value = context.encoded(summary, features: context.quorumConnectionFeatures)
         putFull(summary.version, value, into: &transaction)
         noteWrittenLines()
     }
 
-    public func onShutdown() {
+    package func onShutdown() {
         if let unsentTimer { environment.cancel(unsentTimer) }
         noteWrittenLines()
     }
@@ -104,19 +104,19 @@ public final class LogService: ServiceState, PaxosService {
         environment.writeFile("external_log_to", "\(writtenTo)\n")
     }
 
-    public func trimTarget() throws -> UInt64 {
+    package func trimTarget() throws -> UInt64 {
         let kept: UInt64 = context.options.int(.mon_max_log_epochs)
         return lastCommitted > kept ? lastCommitted - kept : 0
     }
 
     /// Log lines are not urgent; Ceph's proposal interval of one second is soon enough.
-    public var isAwaited: Bool { false }
+    package var isAwaited: Bool { false }
 
     /// The number of pending lines that triggers a proposal. Every monitor writes a version's lines to its log files
     /// synchronously while clients wait; with thousands of lines that is the longest stall in a busy cluster.
     static let mostLinesAtOnce = 128
 
-    public func proposalDelay() -> Duration? {
+    package func proposalDelay() -> Duration? {
         // More versions mean more trims of the Paxos log, whose compactions rewrite a large cluster's osdmaps.
         let batch = Self.mostLinesAtOnce + Int(context.service(OSDMapService.self).map.maxOSD) / 3
         if pending.count >= batch, !context.tunables.proposeIntervalIsSet { return .zero }
@@ -183,16 +183,16 @@ public final class LogService: ServiceState, PaxosService {
         }
     }
 
-    public func onActive() { sendOwnLines() }
+    package func onActive() { sendOwnLines() }
 
     // MARK: Messages
 
-    public func preprocess(_ request: Request) throws -> Bool {
+    package func preprocess(_ request: Request) throws -> Bool {
         guard let message = request.message.body as? MLog else { return true }
         return !message.entries.contains { !summary.contains($0.key) }
     }
 
-    public func prepare(_ request: Request) throws -> RequestOutcome {
+    package func prepare(_ request: Request) throws -> RequestOutcome {
         guard let message = request.message.body as? MLog else { return .replied }
         guard message.fsid == context.monmap.fsid, let last = message.entries.last else {
             environment.log(0, .mon, "MLog for fsid \(message.fsid), ignored")
@@ -207,7 +207,7 @@ public final class LogService: ServiceState, PaxosService {
     // MARK: Subscribers
 
     /// Serves `log-info` and similar subscriptions: the lines of a level, as they are committed (`check_sub`).
-    public func checkSubscriptions(of session: Session) {
+    package func checkSubscriptions(of session: Session) {
         guard session.followsWrites else { return }
         for name in session.subscriptions.keys where name.hasPrefix("log-") { sendUpdates(session, name) }
     }

@@ -6,7 +6,7 @@ import CephMessages
 // Subscriptions to maps of file systems (src/mon/MDSMonitor.cc, check_sub).
 
 extension MDSMapService {
-    public func checkSubscriptions(of session: Session) {
+    package func checkSubscriptions(of session: Session) {
         guard map.epoch > 0 else { return }
         for name in session.subscriptions.keys.sorted() { checkSubscription(name, of: session) }
     }

@@ -4,7 +4,7 @@ import CephEncoding
 // The leader's regular work on file systems (src/mon/MDSMonitor.cc, tick).
 
 extension MDSMapService {
-    public func tick() {
+    package func tick() {
         guard context.isLeader, isWriteable else { return }
         // Replacing an MDS blocklists it.
         if !osdMaps.isWriteable { repeatTick(whenWriteable: osdMaps) }

@@ -16,7 +16,7 @@ import NIOCore
 ///
 /// MDS daemons send beacons. The leader assigns ranks to standbys, and takes ranks away from daemons whose beacons
 /// stop.
-public final class MDSMapService: ServiceState, PaxosService {
+package final class MDSMapService: ServiceState, PaxosService {
     static let healthPrefix = "mds_health"
     static let metadataPrefix = "mds_metadata"
     static let metadataKey = "last_metadata"
@@ -28,7 +28,7 @@ public final class MDSMapService: ServiceState, PaxosService {
     }
 
     /// The committed map.
-    public private(set) var map = FSMap()
+    package private(set) var map = FSMap()
     /// The stored health metrics of the map's MDS daemons, by global id.
     private(set) var health: CephMap<UInt64, MDSHealth> = [:]
 
@@ -43,7 +43,7 @@ public final class MDSMapService: ServiceState, PaxosService {
 
     var settings: MDSMapSettings { MDSMapSettings(options: context.options) }
 
-    public static var commands: [Command] {
+    package static var commands: [Command] {
         [
             MDSReadCommands.commands, MDSWriteCommands.commands, FSReadCommands.commands,
             FSNewCommand.commands,
@@ -54,9 +54,9 @@ public final class MDSMapService: ServiceState, PaxosService {
 
     // MARK: State
 
-    public func forgetState() { (map, health) = (FSMap(), [:]) }
+    package func forgetState() { (map, health) = (FSMap(), [:]) }
 
-    public func updateFromPaxos() throws {
+    package func updateFromPaxos() throws {
         guard lastCommitted > 0, UInt64(map.epoch) != lastCommitted else { return }
         let key = "mdsmap/\(lastCommitted)"
         guard let value = try value(lastCommitted) else {
@@ -75,7 +75,7 @@ public final class MDSMapService: ServiceState, PaxosService {
         try loadHealth()
     }
 
-    public func checkNewest() throws {
+    package func checkNewest() throws {
         _ = try storedMetadata()
     }
 
@@ -101,7 +101,7 @@ public final class MDSMapService: ServiceState, PaxosService {
     /// Whether any MDS has ever booted.
     package var hasStoredMetadata: Bool { get throws { try encodedMetadata != nil } }
 
-    public func dumpReport(to formatter: inout CephFormatter) { dump(map, to: &formatter) }
+    package func dumpReport(to formatter: inout CephFormatter) { dump(map, to: &formatter) }
 
     /// Dumps a map and the range of stored versions.
     func dump(_ map: FSMap, to formatter: inout CephFormatter) {
@@ -113,9 +113,9 @@ public final class MDSMapService: ServiceState, PaxosService {
     // MARK: Pending state
 
     /// The first version is the empty map from ``createPending()``.
-    public func createInitial() throws {}
+    package func createInitial() throws {}
 
-    public func createPending() throws {
+    package func createPending() throws {
         pending = map
         if map.epoch == 0 { pending.defaultCompat = .mdsDefault(at: context.release) }
         pending.epoch &+= 1
@@ -137,7 +137,7 @@ public final class MDSMapService: ServiceState, PaxosService {
         isMetadataChanged = true
     }
 
-    public func encodePending(into transaction: inout StoreTransaction) throws {
+    package func encodePending(into transaction: inout StoreTransaction) throws {
         let version = UInt64(pending.epoch)
         guard version == lastCommitted + 1 else {
             throw MonitorStartError("mdsmap epoch \(version) would not follow \(lastCommitted)")
@@ -158,7 +158,7 @@ public final class MDSMapService: ServiceState, PaxosService {
         encodeMetadata(into: &transaction)
     }
 
-    public func read(_ proposal: StoreTransaction) throws {
+    package func read(_ proposal: StoreTransaction) throws {
         if let next = try next(FSMap.self, in: proposal) {
             try ReferenceCheck(service: osdMaps).checkPools(of: next, before: map)
         }
@@ -185,7 +185,7 @@ public final class MDSMapService: ServiceState, PaxosService {
         transaction.put(Self.metadataPrefix, Self.metadataKey, context.encoded(pendingMetadata))
     }
 
-    public func trimTarget() throws -> UInt64 {
+    package func trimTarget() throws -> UInt64 {
         let forced = settings.forcedTrimTarget
         let floor = forced <= lastCommitted ? forced : 0
         let most = settings.maxEpochs
@@ -194,15 +194,15 @@ public final class MDSMapService: ServiceState, PaxosService {
     }
 
     /// Each version is a full map.
-    public func shouldStashFull() -> Bool { false }
+    package func shouldStashFull() -> Bool { false }
 
     // MARK: Messages
 
-    public func handles(_ message: any CephMessage) -> Bool {
+    package func handles(_ message: any CephMessage) -> Bool {
         message is MMDSBeacon || message is MMDSLoadTargets
     }
 
-    public func preprocess(_ request: Request) throws -> Bool {
+    package func preprocess(_ request: Request) throws -> Bool {
         switch request.message.body {
         case let beacon as MMDSBeacon: preprocess(beacon, request)
         case let targets as MMDSLoadTargets: preprocess(targets, request)
@@ -210,7 +210,7 @@ public final class MDSMapService: ServiceState, PaxosService {
         }
     }
 
-    public func prepare(_ request: Request) throws -> RequestOutcome {
+    package func prepare(_ request: Request) throws -> RequestOutcome {
         switch request.message.body {
         case let beacon as MMDSBeacon: try prepare(beacon, request)
         case let targets as MMDSLoadTargets: prepare(targets)
@@ -220,10 +220,10 @@ public final class MDSMapService: ServiceState, PaxosService {
 
     // MARK: Time
 
-    public func onActive() {
+    package func onActive() {
         tick()
         if context.isLeader { context.clusterLog(.debug, "fsmap \(map.summary)") }
     }
 
-    public func forgetBeacons() { lastBeacons = [:] }
+    package func forgetBeacons() { lastBeacons = [:] }
 }

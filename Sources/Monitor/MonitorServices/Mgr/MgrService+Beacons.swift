@@ -4,15 +4,15 @@ import CephMessages
 
 /// Beacons, which managers send every two seconds (src/mon/MgrMonitor.cc: `prepare_beacon`).
 extension MgrService {
-    public func handles(_ message: any CephMessage) -> Bool { message is MMgrBeacon }
+    package func handles(_ message: any CephMessage) -> Bool { message is MMgrBeacon }
 
     /// Drops beacons of another cluster's managers.
-    public func preprocess(_ request: Request) throws -> Bool {
+    package func preprocess(_ request: Request) throws -> Bool {
         guard let beacon = request.message.body as? MMgrBeacon else { return true }
         return beacon.fsid != context.monmap.fsid
     }
 
-    public func prepare(_ request: Request) throws -> RequestOutcome {
+    package func prepare(_ request: Request) throws -> RequestOutcome {
         guard let beacon = request.message.body as? MMgrBeacon else { return .replied }
         let before = pending
         if beacon.name == pending.activeName && beacon.gid != pending.activeGID {

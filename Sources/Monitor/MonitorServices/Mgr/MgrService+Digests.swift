@@ -7,7 +7,7 @@ import NIOCore
 /// of the cluster's state.
 extension MgrService {
     /// Sends a session the manager map and the digests that it lacks (`check_sub`).
-    public func checkSubscriptions(of session: Session) {
+    package func checkSubscriptions(of session: Session) {
         if var subscription = session.subscriptions["mgrmap"], subscription.next <= UInt64(map.epoch) {
             context.push(MMgrMap(map: map), to: session)
             subscription.next = UInt64(map.epoch) + 1
@@ -23,7 +23,7 @@ extension MgrService {
     }
 
     /// Sends digests immediately when the health checks change.
-    public func postPaxosUpdate() {
+    package func postPaxosUpdate() {
         guard digestTimer != nil, isActive else { return }
         if context.service(HealthService.self).report.checks != sentHealth { sendDigests() }
     }

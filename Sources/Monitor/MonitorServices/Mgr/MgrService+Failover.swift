@@ -9,7 +9,7 @@ extension MgrService {
     var canBlocklist: Bool { osdMapService.isWriteable }
 
     /// Drops the managers whose beacons are overdue (`mon_mgr_beacon_grace`).
-    public func tick() {
+    package func tick() {
         guard isWriteable else { return }
         let now = context.quorumTime
         // A grace that is shorter than the beacons' period would drop healthy managers.

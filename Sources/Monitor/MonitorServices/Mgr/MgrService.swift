@@ -14,12 +14,12 @@ import NIOCore
 /// | `mgr` | `ever_had_active_mgr` | 1 once there was one |
 /// | `mgr_metadata` | name | the metadata of a manager and its host |
 /// | `mgr_command_descs` | (empty) | the commands that the active manager answers |
-public final class MgrService: ServiceState, PaxosService {
+package final class MgrService: ServiceState, PaxosService {
     static let metadataPrefix = "mgr_metadata"
     static let commandsPrefix = "mgr_command_descs"
 
     /// The committed map.
-    public private(set) var map = MgrMap()
+    package private(set) var map = MgrMap()
     /// The commands of the active manager.
     package var commandDescriptions: [CommandDescription] {
         storedCommands ?? CommandTable.ofManagers[context.release]
@@ -41,13 +41,13 @@ public final class MgrService: ServiceState, PaxosService {
     /// The health checks that were last sent to managers.
     var sentHealth: HealthCheckMap?
 
-    public static var commands: [Command] { mgrCommands }
+    package static var commands: [Command] { mgrCommands }
 
     // MARK: State
 
-    public func forgetState() { (map, storedCommands) = (MgrMap(), nil) }
+    package func forgetState() { (map, storedCommands) = (MgrMap(), nil) }
 
-    public func updateFromPaxos() throws {
+    package func updateFromPaxos() throws {
         guard lastCommitted > 0, lastCommitted != UInt64(map.epoch) else { return }
         guard let value = try value(lastCommitted) else {
             throw MonitorStartError("mgr/\(lastCommitted), the last committed map, is not in the store")
@@ -85,7 +85,7 @@ public final class MgrService: ServiceState, PaxosService {
         return modules
     }
 
-    public func createInitial() throws {
+    package func createInitial() throws {
         let modules = context.options.string(.mgr_initial_modules)
         for module in modules.split(whereSeparator: { !$0.isLetter && !$0.isNumber && $0 != "_" }) {
             pending.modules.insert(String(module))
@@ -94,7 +94,7 @@ public final class MgrService: ServiceState, PaxosService {
         pendingCommands = CommandTable.ofManagers[context.release]
     }
 
-    public func createPending() throws {
+    package func createPending() throws {
         pending = map
         pending.epoch &+= 1
         pendingMetadata = [:]
@@ -102,7 +102,7 @@ public final class MgrService: ServiceState, PaxosService {
         pendingCommands = []
     }
 
-    public func encodePending(into transaction: inout StoreTransaction) throws {
+    package func encodePending(into transaction: inout StoreTransaction) throws {
         let version = UInt64(pending.epoch)
         let features = context.quorumConnectionFeatures
         put(version, context.encoded(pending, features: features), into: &transaction)
@@ -124,7 +124,7 @@ public final class MgrService: ServiceState, PaxosService {
         }
     }
 
-    public func read(_ proposal: StoreTransaction) throws { _ = try next(MgrMap.self, in: proposal) }
+    package func read(_ proposal: StoreTransaction) throws { _ = try next(MgrMap.self, in: proposal) }
 
     private var pendingHealth: HealthCheckMap {
         var checks = HealthCheckMap()
@@ -147,16 +147,16 @@ public final class MgrService: ServiceState, PaxosService {
     }
 
     /// As many maps as `mon_max_mgrmap_epochs` are kept.
-    public func trimTarget() throws -> UInt64 {
+    package func trimTarget() throws -> UInt64 {
         let kept: UInt64 = context.options.int(.mon_max_mgrmap_epochs)
         return UInt64(map.epoch) > kept ? UInt64(map.epoch) - kept : 0
     }
 
-    public func shouldStashFull() -> Bool { false }
+    package func shouldStashFull() -> Bool { false }
 
     // MARK: Lifecycle
 
-    public func onActive() {
+    package func onActive() {
         guard context.isLeader else { return }
         context.clusterLog(.debug, "mgrmap e\(map.epoch): \(map.statusText(now: environment.now))")
         guard pending.alwaysOnModules != alwaysOnModules else { return }
@@ -164,11 +164,11 @@ public final class MgrService: ServiceState, PaxosService {
         proposeWhenDue()
     }
 
-    public func forgetBeacons() { lastBeacons = [:] }
+    package func forgetBeacons() { lastBeacons = [:] }
 
-    public func onShutdown() { cancelDigests() }
+    package func onShutdown() { cancelDigests() }
 
-    public func didPublish() { context.mgrMapChanged() }
+    package func didPublish() { context.mgrMapChanged() }
 
     // MARK: Metadata
 

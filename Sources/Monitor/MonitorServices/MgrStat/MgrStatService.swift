@@ -7,12 +7,12 @@ import MonitorStore
 import NIOCore
 
 /// Stores the manager's reports: the digest of the PG map, the service map, progress (src/mon/MgrStatMonitor.h).
-public final class MgrStatService: ServiceState, PaxosService {
+package final class MgrStatService: ServiceState, PaxosService {
     /// The committed state.
-    public private(set) var digest = PGMapDigest()
-    public private(set) var serviceMap = ServiceMap()
-    public private(set) var progressEvents: CephMap<String, ProgressEvent> = [:]
-    public private(set) var poolAvailability: CephMap<UInt64, PoolAvailability> = [:]
+    package private(set) var digest = PGMapDigest()
+    package private(set) var serviceMap = ServiceMap()
+    package private(set) var progressEvents: CephMap<String, ProgressEvent> = [:]
+    package private(set) var poolAvailability: CephMap<UInt64, PoolAvailability> = [:]
 
     /// The service map as a manager sent it.
     private var storedServiceMap = ByteBuffer()
@@ -24,14 +24,14 @@ public final class MgrStatService: ServiceState, PaxosService {
     /// When pool availability was last updated, by this monitor's own clock.
     var lastTracking: Duration?
 
-    public static var commands: [Command] { availabilityCommands }
+    package static var commands: [Command] { availabilityCommands }
 
     // MARK: State
 
     /// ``updateFromPaxos()`` reads the full state every time.
-    public func forgetState() {}
+    package func forgetState() {}
 
-    public func updateFromPaxos() throws {
+    package func updateFromPaxos() throws {
         guard lastCommitted > 0, let value = try value(lastCommitted) else { return }
         let key = "mgrstat/\(lastCommitted)"
         let stat: MgrStat = try CephDecoder.decode(from: value, named: key)
@@ -44,14 +44,14 @@ public final class MgrStatService: ServiceState, PaxosService {
         if !tracksPools { hasTrackedPools = false }
     }
 
-    public func createInitial() throws {
+    package func createInitial() throws {
         var map = ServiceMap()
         map.epoch = 1
         map.modified = environment.now
         pending.serviceMap = context.encoded(map)
     }
 
-    public func createPending() throws {
+    package func createPending() throws {
         pending = MgrStat(
             digest: digest,
             serviceMap: storedServiceMap.readableBytes > 0 ? storedServiceMap : context.encoded(serviceMap),
@@ -59,7 +59,7 @@ public final class MgrStatService: ServiceState, PaxosService {
         pendingChecks = storedHealth
     }
 
-    public func encodePending(into transaction: inout StoreTransaction) throws {
+    package func encodePending(into transaction: inout StoreTransaction) throws {
         let version = lastCommitted + 1
         var written = pending
         written.digest = pending.digest.inHashOrder()
@@ -70,24 +70,24 @@ public final class MgrStatService: ServiceState, PaxosService {
         encodeHealth(pendingChecks, into: &transaction)
     }
 
-    public func read(_ proposal: StoreTransaction) throws { _ = try next(MgrStat.self, in: proposal) }
+    package func read(_ proposal: StoreTransaction) throws { _ = try next(MgrStat.self, in: proposal) }
 
     /// Old versions are never read, so only a few are kept.
-    public func trimTarget() throws -> UInt64 { lastCommitted > 5 ? lastCommitted - 5 : 0 }
-    public func shouldStashFull() -> Bool { false }
+    package func trimTarget() throws -> UInt64 { lastCommitted > 5 ? lastCommitted - 5 : 0 }
+    package func shouldStashFull() -> Bool { false }
 
-    public func dumpReport(to formatter: inout CephFormatter) {
+    package func dumpReport(to formatter: inout CephFormatter) {
         digest.dump(to: &formatter)
         formatter.dump("servicemap", serviceMap)
     }
 
     // MARK: Messages
 
-    public func handles(_ message: any CephMessage) -> Bool {
+    package func handles(_ message: any CephMessage) -> Bool {
         message is MMonMgrReport || message is MStatfs || message is MGetPoolStats
     }
 
-    public func preprocess(_ request: Request) throws -> Bool {
+    package func preprocess(_ request: Request) throws -> Bool {
         switch request.message.body {
         case let message as MStatfs:
             respond(message, request)
@@ -103,7 +103,7 @@ public final class MgrStatService: ServiceState, PaxosService {
         }
     }
 
-    public func prepare(_ request: Request) throws -> RequestOutcome {
+    package func prepare(_ request: Request) throws -> RequestOutcome {
         guard let report = request.message.body as? MMonMgrReport else { return .replied }
         pending.digest = try PGMapDigest.decode(from: report.data)
         if report.serviceMap.readableBytes > 0 {
@@ -151,7 +151,7 @@ public final class MgrStatService: ServiceState, PaxosService {
     // MARK: Subscriptions
 
     /// Sends the service map to a session that does not have it yet (`check_sub`).
-    public func checkSubscriptions(of session: Session) {
+    package func checkSubscriptions(of session: Session) {
         guard var subscription = session.subscriptions["servicemap"],
             subscription.next <= UInt64(serviceMap.epoch)
         else { return }

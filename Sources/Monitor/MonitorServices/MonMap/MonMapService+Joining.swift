@@ -4,10 +4,10 @@ import CephMessages
 
 /// Monitors that ask to be added, or that report a new name or addresses (`MonmapMonitor::prepare_join`).
 extension MonMapService {
-    public func handles(_ message: any CephMessage) -> Bool { message is MMonJoin }
+    package func handles(_ message: any CephMessage) -> Bool { message is MMonJoin }
 
     /// Returns true if the map already matches the request, or the sender is not allowed to make it.
-    public func preprocess(_ request: Request) throws -> Bool {
+    package func preprocess(_ request: Request) throws -> Bool {
         guard let join = request.message.body as? MMonJoin else { return true }
         guard join.fsid == context.monmap.fsid, !join.addresses.addresses.isEmpty else { return true }
         let known = context.monmap.monitors[join.name]
@@ -31,7 +31,7 @@ extension MonMapService {
     }
 
     /// Adds the monitor to the map under its name and addresses. No other monitor keeps those addresses.
-    public func prepare(_ request: Request) throws -> RequestOutcome {
+    package func prepare(_ request: Request) throws -> RequestOutcome {
         guard let join = request.message.body as? MMonJoin else { return .replied }
         environment.log(0, .mon, "adding/updating mon.\(join.name) at \(join.addresses)")
         let location = knownLocation(of: join, in: pending)

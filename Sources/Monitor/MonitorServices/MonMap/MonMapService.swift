@@ -7,11 +7,11 @@ import MonitorStore
 import NIOCore
 
 /// The monmap service (src/mon/MonmapMonitor.h).
-public final class MonMapService: ServiceState, PaxosService {
+package final class MonMapService: ServiceState, PaxosService {
     /// The next map; valid while the leader has a pending state.
-    public var pending = MonMap()
+    package var pending = MonMap()
 
-    public static var commands: [Command] {
+    package static var commands: [Command] {
         [
             MonMapReadCommands.commands, MonMemberCommands.commands, MonElectionCommands.commands,
             MonStretchCommands.commands, MonCipherCommands.commands,
@@ -19,9 +19,9 @@ public final class MonMapService: ServiceState, PaxosService {
     }
 
     /// The version that this monitor reports depends on the other monitors' stored metadata.
-    public func forgetState() { context.chooseVersion() }
+    package func forgetState() { context.chooseVersion() }
 
-    public func updateFromPaxos() throws {
+    package func updateFromPaxos() throws {
         guard lastCommitted > 0 else { return }
         if UInt64(context.monmap.epoch) < lastCommitted { context.adopt(try committedMap()) }
         // The remaining steps are needed even if the monitor has already adopted this map from a probe reply.
@@ -39,7 +39,7 @@ public final class MonMapService: ServiceState, PaxosService {
         return try CephDecoder.decode(MonMap.self, from: value, named: "monmap/\(lastCommitted)")
     }
 
-    public func createInitial() throws {
+    package func createInitial() throws {
         pending = context.monmap
         pending.epoch = 1
         pending.created = environment.now
@@ -55,14 +55,14 @@ public final class MonMapService: ServiceState, PaxosService {
         environment.log(10, .mon, "create_initial current monmap \(pending.count) monitors")
     }
 
-    public func createPending() throws {
+    package func createPending() throws {
         pending = context.monmap
         pending.epoch &+= 1
         pending.lastChanged = environment.now
         pending.removedRanks.removeAll()
     }
 
-    public func encodePending(into transaction: inout StoreTransaction) throws {
+    package func encodePending(into transaction: inout StoreTransaction) throws {
         guard context.monmap.epoch + 1 == pending.epoch || pending.epoch == 1 else {
             throw MonitorStartError("monmap epoch \(pending.epoch) would not follow \(context.monmap.epoch)")
         }
@@ -82,12 +82,12 @@ public final class MonMapService: ServiceState, PaxosService {
         encodeHealth(pending.healthChecks, into: &transaction)
     }
 
-    public func read(_ proposal: StoreTransaction) throws {
+    package func read(_ proposal: StoreTransaction) throws {
         guard let map = try next(MonMap.self, in: proposal), map.ranks.isEmpty else { return }
         throw MonitorStartError("the monmap would have no monitor")
     }
 
-    public func onActive() {
+    package func onActive() {
         // Makes sure that this monitor never forms a quorum of its own again with an old initial map.
         if lastCommitted >= 1 { context.markJoined() }
         guard context.isLeader else { return }
@@ -107,7 +107,7 @@ public final class MonMapService: ServiceState, PaxosService {
     }
 
     /// Sends a `monmap` subscriber the newest map if it lacks that map.
-    public func checkSubscriptions(of session: Session) {
+    package func checkSubscriptions(of session: Session) {
         let epoch = UInt64(context.monmap.epoch)
         guard let subscription = session.subscriptions["monmap"], subscription.next <= epoch else { return }
         context.sendMonMap(to: session)
@@ -115,9 +115,9 @@ public final class MonMapService: ServiceState, PaxosService {
             subscription.isOneTime ? nil : Subscription(next: epoch + 1, isOneTime: false)
     }
 
-    public func shouldStashFull() -> Bool { false }
+    package func shouldStashFull() -> Bool { false }
 
-    public func dumpReport(to formatter: inout CephFormatter) {
+    package func dumpReport(to formatter: inout CephFormatter) {
         formatter.int("monmap_first_committed", firstCommitted)
         formatter.int("monmap_last_committed", lastCommitted)
         formatter.dump("monmap", context.monmap)
@@ -127,6 +127,6 @@ public final class MonMapService: ServiceState, PaxosService {
     /// Each change is committed, and the remaining monitors have held a new election, before the next one is
     /// considered. Majorities of two successive maps have a member in common only if they differ by one monitor
     /// (`MonmapMonitor::should_propose`).
-    public func proposalDelay() -> Duration? { .zero }
-    public var gathersChanges: Bool { false }
+    package func proposalDelay() -> Duration? { .zero }
+    package var gathersChanges: Bool { false }
 }

@@ -4,10 +4,10 @@ import CephMessages
 
 /// Beacons, which gateways send every second (`prepare_beacon`).
 extension NVMeofService {
-    public func handles(_ message: any CephMessage) -> Bool { message is MNVMeofGwBeacon }
+    package func handles(_ message: any CephMessage) -> Bool { message is MNVMeofGwBeacon }
 
     /// Notes the beacon of a serving gateway at once, because ``prepare(_:)`` may have to wait for slow commits.
-    public func preprocess(_ request: Request) -> Bool {
+    package func preprocess(_ request: Request) -> Bool {
         guard let beacon = request.message.body as? MNVMeofGwBeacon, mayShutClientsOut(request.session),
             leaderStates[GatewayID(group: beacon.group, name: beacon.gateway)]?.lastBeacon != nil
         else { return false }
@@ -15,7 +15,7 @@ extension NVMeofService {
         return false
     }
 
-    public func prepare(_ request: Request) throws -> RequestOutcome {
+    package func prepare(_ request: Request) throws -> RequestOutcome {
         guard let beacon = request.message.body as? MNVMeofGwBeacon, hasInitialState,
             mayShutClientsOut(request.session)
         else { return .replied }

@@ -4,13 +4,13 @@ import CephEncoding
 
 /// The leader's periodic work.
 extension NVMeofService {
-    public func onRestart() {
+    package func onRestart() {
         (failoversSuspendedUntil, pending, isNewQuorum) = ([:], NVMeofMap(), true)
     }
 
-    public func forgetBeacons() { leaderStates = [:] }
+    package func forgetBeacons() { leaderStates = [:] }
 
-    public func onActive() {
+    package func onActive() {
         guard context.isLeader, hasInitialState else { return }
         if isNewQuorum { resumeGracePeriods() }
         // Enable differential beacons once all monitors support them, unless an operator has decided.
@@ -39,7 +39,7 @@ extension NVMeofService {
         }
     }
 
-    public func tick() {
+    package func tick() {
         guard isWriteable, hasInitialState else { return }
         // A failover blocklists the gateway's clients.
         let osdMaps = context.service(OSDMapService.self)

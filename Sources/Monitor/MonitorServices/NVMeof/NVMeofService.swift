@@ -8,7 +8,7 @@ import NIOCore
 /// NVMe-oF gateways, and which of them serves which ANA group (src/mon/NVMeofGwMon.h); since 19.2.
 ///
 /// `nvmeofgw` has the map under each version's number.
-public final class NVMeofService: ServiceState, PaxosService {
+package final class NVMeofService: ServiceState, PaxosService {
     typealias GroupKey = NVMeofMap.GroupKey
 
     /// Identifies a gateway by group and name.
@@ -29,7 +29,7 @@ public final class NVMeofService: ServiceState, PaxosService {
     }
 
     /// The committed map.
-    public private(set) var map = NVMeofMap()
+    package private(set) var map = NVMeofMap()
     var pending = NVMeofMap()
     /// Whether ``leaderStates`` has yet to be matched with the map after an election.
     var isNewQuorum = false
@@ -37,15 +37,15 @@ public final class NVMeofService: ServiceState, PaxosService {
     /// For each gateway group, the time until which failovers are suspended.
     var failoversSuspendedUntil: [GroupKey: Duration] = [:]
 
-    public static var commands: [Command] { gatewayCommands }
+    package static var commands: [Command] { gatewayCommands }
 
     // MARK: State
 
-    public var hasInitialState: Bool { context.release >= .tentacle }
+    package var hasInitialState: Bool { context.release >= .tentacle }
 
-    public func forgetState() { map = NVMeofMap() }
+    package func forgetState() { map = NVMeofMap() }
 
-    public func updateFromPaxos() throws {
+    package func updateFromPaxos() throws {
         guard lastCommitted > 0, lastCommitted != UInt64(map.epoch) else { return }
         guard let value = try value(lastCommitted) else {
             throw MonitorStartError("nvmeofgw/\(lastCommitted), the last committed map, is not in the store")
@@ -54,9 +54,9 @@ public final class NVMeofService: ServiceState, PaxosService {
     }
 
     /// The first version is the empty map from ``createPending()``.
-    public func createInitial() throws {}
+    package func createInitial() throws {}
 
-    public func createPending() throws {
+    package func createPending() throws {
         let old = pending
         pending = map
         pending.epoch &+= 1
@@ -69,9 +69,9 @@ public final class NVMeofService: ServiceState, PaxosService {
         }
     }
 
-    public func read(_ proposal: StoreTransaction) throws { _ = try next(NVMeofMap.self, in: proposal) }
+    package func read(_ proposal: StoreTransaction) throws { _ = try next(NVMeofMap.self, in: proposal) }
 
-    public func encodePending(into transaction: inout StoreTransaction) throws {
+    package func encodePending(into transaction: inout StoreTransaction) throws {
         for key in pending.groups.keys where pending.groupEpochs[key] == nil {
             pending.groupEpochs[key] = pending.epoch
         }
@@ -81,9 +81,9 @@ public final class NVMeofService: ServiceState, PaxosService {
         encodeHealth(health(of: pending), into: &transaction)
     }
 
-    public func shouldStashFull() -> Bool { false }
+    package func shouldStashFull() -> Bool { false }
 
-    public func trimTarget() throws -> UInt64 {
+    package func trimTarget() throws -> UInt64 {
         let kept: UInt64 = context.options.int(.mon_max_nvmeof_epochs)
         return UInt64(map.epoch) > kept ? UInt64(map.epoch) - kept : 0
     }
@@ -134,7 +134,7 @@ public final class NVMeofService: ServiceState, PaxosService {
     package static let subscription = "NVMeofGw"
 
     /// Sends a gateway only its own state, and only when a change affects it.
-    public func checkSubscriptions(of session: Session) {
+    package func checkSubscriptions(of session: Session) {
         guard let subscription = session.subscriptions[Self.subscription] else { return }
         let address = Self.address(of: session)
         for (key, group) in map.groups {

@@ -5,14 +5,14 @@ extension OSDMapService {
     /// Blocklists an address until a given time, with the next epoch.
     /// - Returns: that epoch.
     @discardableResult
-    public func blocklist(_ address: EntityAddress, until: UTime) -> UInt32 {
+    package func blocklist(_ address: EntityAddress, until: UTime) -> UInt32 {
         pending.blocklist(blocklistForm(of: address), until: until)
         return pending.epoch
     }
 
     /// Blocklists all addresses of a client.
     @discardableResult
-    public func blocklist(_ addresses: EntityAddressVector, until: UTime) -> UInt32 {
+    package func blocklist(_ addresses: EntityAddressVector, until: UTime) -> UInt32 {
         for address in addresses.addresses { blocklist(address, until: until) }
         return pending.epoch
     }

@@ -8,7 +8,7 @@ extension OSDMapService {
     private var osdMessages: OSDMessageHandler { OSDMessageHandler(service: self) }
     private var poolOps: PoolOpHandler { PoolOpHandler(service: self) }
 
-    public func handles(_ message: any CephMessage) -> Bool {
+    package func handles(_ message: any CephMessage) -> Bool {
         switch message {
         case is MMonGetOSDMap, is MOSDMarkMeDown, is MOSDMarkMeDead, is MOSDFull, is MOSDFailure, is MOSDBoot,
             is MOSDAlive, is MOSDPGCreated, is MOSDPGReadyToMerge, is MOSDPGTemp, is MOSDBeacon, is MPoolOp,
@@ -20,7 +20,7 @@ extension OSDMapService {
 
     /// Handles the requests that can be answered or ignored without a change.
     /// - Returns: whether the request was handled.
-    public func preprocess(_ request: Request) throws -> Bool {
+    package func preprocess(_ request: Request) throws -> Bool {
         switch request.message.body {
         case let message as MMonGetOSDMap: try publisher.replyToGetMap(message, request)
         case let message as MMonGetPurgedSnaps: try snapshots.replyWithPurgedSnaps(message, request)
@@ -45,7 +45,7 @@ extension OSDMapService {
         }
     }
 
-    public func prepare(_ request: Request) throws -> RequestOutcome {
+    package func prepare(_ request: Request) throws -> RequestOutcome {
         switch request.message.body {
         case let message as MOSDMarkMeDown: osdMessages.prepare(message, request)
         case let message as MOSDMarkMeDead: osdMessages.prepare(message)

@@ -6,7 +6,7 @@ import NIOCore
 
 /// Reads the map from the store after each commit.
 extension OSDMapService {
-    public func updateFromPaxos() throws {
+    package func updateFromPaxos() throws {
         try history.loadManifest()
         guard lastCommitted != UInt64(map.epoch) else { return }
         guard lastCommitted > UInt64(map.epoch) else {

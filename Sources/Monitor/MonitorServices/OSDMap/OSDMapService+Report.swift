@@ -2,7 +2,7 @@ import CephEncoding
 
 /// The part of `ceph report` about OSDs (`OSDMonitor::dump_info`).
 extension OSDMapService {
-    public func reportParts() -> [DocumentPart] {
+    package func reportParts() -> [DocumentPart] {
         let (map, metadata) = (map, reportedMetadata())
         return [
             .large { formatter in

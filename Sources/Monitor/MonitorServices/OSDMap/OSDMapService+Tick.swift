@@ -3,7 +3,7 @@ import CephEncoding
 extension OSDMapService {
     /// The leader's periodic work: marks silent OSDs down and down OSDs out, expires blocklist entries, records purged
     /// snapshots, and checks pool quotas.
-    public func tick() {
+    package func tick() {
         guard isActive, isWriteable else { return }
         storeGuard.updateFreeze()
         guard !storeGuard.isFrozen else { return }

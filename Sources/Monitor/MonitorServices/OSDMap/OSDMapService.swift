@@ -13,9 +13,9 @@ import NIOCore
 ///
 /// The service holds the committed and the pending map. Its components (``OSDMapComponent``) keep their
 /// own state, and the hooks delegate to them.
-public final class OSDMapService: ServiceState, PaxosService {
+package final class OSDMapService: ServiceState, PaxosService {
     /// The committed map; for the handler of a client's change, the map after the pending changes (``DraftRunner``).
-    public internal(set) var map = OSDMap() { didSet { knownFacts = nil } }
+    package internal(set) var map = OSDMap() { didSet { knownFacts = nil } }
     /// The leader's next incremental. Other services change it too, for example to blocklist a daemon.
     var pending = PendingOSDMap(epoch: 0, fsid: .zero)
     private var knownFacts: MapFacts?
@@ -25,7 +25,7 @@ public final class OSDMapService: ServiceState, PaxosService {
     private(set) var requirements: [EntityType: CephFeatures] = [:] {
         didSet { if requirements != oldValue { onRequirementsChanged?(requirements) } }
     }
-    public var onRequirementsChanged: (([EntityType: CephFeatures]) -> Void)?
+    package var onRequirementsChanged: (([EntityType: CephFeatures]) -> Void)?
 
     // MARK: Components
 
@@ -50,7 +50,7 @@ public final class OSDMapService: ServiceState, PaxosService {
     package var policy: OSDStatePolicy { OSDStatePolicy(service: self) }
     var secretStore: OSDSecretStore { OSDSecretStore(service: self) }
 
-    public static var commands: [Command] {
+    package static var commands: [Command] {
         [
             OSDMapReadCommands.commands, PGMappingCommands.commands, OSDMetadataCommands.commands,
             OSDStateCommands.commands, OSDLifecycleCommands.commands, OSDFlagCommands.commands,
@@ -74,11 +74,11 @@ public final class OSDMapService: ServiceState, PaxosService {
         return facts
     }
 
-    public var storesFullVersions: Bool { true }
+    package var storesFullVersions: Bool { true }
 
     func poolName(_ number: Int64) -> String { map.poolNames[number] ?? "<unknown>" }
 
-    public func forgetState() {
+    package func forgetState() {
         map = OSDMap()
         history.forgetState()
         pgCreation.forgetState()
@@ -108,7 +108,7 @@ public final class OSDMapService: ServiceState, PaxosService {
     }
 
     /// The health checks for the OSD map.
-    public func healthChecks() -> HealthCheckMap {
+    package func healthChecks() -> HealthCheckMap {
         var options = healthOptions
         options.fileStoreOSDs = metadataStore.reportedFileStoreOSDs()
         return map.healthChecks(options)
@@ -116,7 +116,7 @@ public final class OSDMapService: ServiceState, PaxosService {
 
     // MARK: Pending state
 
-    public func createPending() throws {
+    package func createPending() throws {
         pending = PendingOSDMap(epoch: map.epoch &+ 1, fsid: context.monmap.fsid)
         metadataStore.createPending()
         snapshots.createPending()
@@ -128,24 +128,24 @@ public final class OSDMapService: ServiceState, PaxosService {
         drafts.createPending()
     }
 
-    public func createInitial() throws { try InitialOSDMap(service: self).createInitial() }
+    package func createInitial() throws { try InitialOSDMap(service: self).createInitial() }
 
     /// The map with the pending changes applied.
-    public func pendingMap() throws -> OSDMap { try map.applying(pending.incremental) }
+    package func pendingMap() throws -> OSDMap { try map.applying(pending.incremental) }
 
     /// The CRUSH map with the pending changes applied.
-    public func pendingCrush() throws -> CrushMap {
+    package func pendingCrush() throws -> CrushMap {
         guard pending.crush.readableBytes > 0 else { return map.crush }
         return try CephDecoder.decode(CrushMap.self, from: pending.crush, named: "pending crush map")
     }
 
     /// Makes `crush` the CRUSH map of the next epoch.
-    public func setPendingCrush(_ crush: CrushMap) {
+    package func setPendingCrush(_ crush: CrushMap) {
         pending.setCrush(context.encoded(crush, features: context.quorumConnectionFeatures))
     }
 
     /// Changes a pool on top of the pending changes.
-    public func withPendingPool(_ number: Int64, _ body: (inout PGPool) -> Void) {
+    package func withPendingPool(_ number: Int64, _ body: (inout PGPool) -> Void) {
         pending.withPool(number, of: map, body)
     }
 
@@ -166,14 +166,14 @@ public final class OSDMapService: ServiceState, PaxosService {
 
     // MARK: Admitting requests
 
-    public func isBehind(_ request: Request, _ version: UInt64) -> RequestOutcome? {
+    package func isBehind(_ request: Request, _ version: UInt64) -> RequestOutcome? {
         storeGuard.outcome(of: request, thatHasSeen: version)
     }
 
-    public func mayChange(_ request: Request) throws -> Bool { try storeGuard.admits(request) }
+    package func mayChange(_ request: Request) throws -> Bool { try storeGuard.admits(request) }
 
     /// The messages of daemons change the pending map directly: their handlers allow for pending changes.
-    public func change(_ request: Request, _ handler: () throws -> RequestOutcome) throws -> RequestOutcome {
+    package func change(_ request: Request, _ handler: () throws -> RequestOutcome) throws -> RequestOutcome {
         try request.command != nil || request.message.body is MPoolOp ? drafts.run(handler) : handler()
     }
 
@@ -186,7 +186,7 @@ public final class OSDMapService: ServiceState, PaxosService {
     // MARK: Proposals
 
     /// A pending full map is proposed immediately, because it would override later changes in the same epoch.
-    public func proposalDelay() -> Duration? {
+    package func proposalDelay() -> Duration? {
         guard pending.fullMap.readableBytes == 0 else { return .zero }
         guard let request = context.handledRequest else { return gatheringDelay }
         return max(
@@ -197,34 +197,34 @@ public final class OSDMapService: ServiceState, PaxosService {
         .init(interval: context.tunables.proposeInterval, upOSDs: facts.up)
     }
 
-    public var gathersChanges: Bool { !overrides.isSearching }
+    package var gathersChanges: Bool { !overrides.isSearching }
 
-    public func prepareToEncode() -> Bool { overrides.prepare() }
+    package func prepareToEncode() -> Bool { overrides.prepare() }
 
     /// Full maps are written with every epoch.
-    public func shouldStashFull() -> Bool { false }
+    package func shouldStashFull() -> Bool { false }
 
-    public func encodePending(into transaction: inout StoreTransaction) throws {
+    package func encodePending(into transaction: inout StoreTransaction) throws {
         budget.spend(
             on: Set(changers.map(EpochBudget.Cause.init)), at: environment.monotonicTime, budgetTerms)
         try encoder.encodePending(into: &transaction)
     }
 
-    public func read(_ proposal: StoreTransaction) throws { try encoder.verify(proposal) }
+    package func read(_ proposal: StoreTransaction) throws { try encoder.verify(proposal) }
 
-    public func trimTarget() throws -> UInt64 { try history.trimTarget() }
+    package func trimTarget() throws -> UInt64 { try history.trimTarget() }
 
-    public func encodeTrimExtra(into transaction: inout StoreTransaction, first: UInt64) throws {
+    package func encodeTrimExtra(into transaction: inout StoreTransaction, first: UInt64) throws {
         try history.encodeTrimExtra(into: &transaction, first: first)
     }
 
     // MARK: Subscriptions
 
-    public func checkSubscriptions(of session: Session) { publisher.checkSubscriptions(of: session) }
+    package func checkSubscriptions(of session: Session) { publisher.checkSubscriptions(of: session) }
 
-    public func didPublish() { publisher.shareWithRandomOSD() }
+    package func didPublish() { publisher.shareWithRandomOSD() }
 
-    public var publishingCost: Duration { publisher.cost }
+    package var publishingCost: Duration { publisher.cost }
 
     /// Sends a session the first message of the maps from an epoch on.
     package func pushMaps(to session: Session, from epoch: UInt32) {
@@ -233,18 +233,18 @@ public final class OSDMapService: ServiceState, PaxosService {
 
     // MARK: Lifecycle
 
-    public func onActive() {
+    package func onActive() {
         if context.isLeader { context.clusterLog(.debug, "osdmap \(map.onelineSummary)") }
         context.endSessionsFromOtherSites()
         priorityUpgrade.convertRecoveryPriorities()
         stretch.reconcileSites()
     }
 
-    public func tickAsMember() { failures.resubmitReports() }
+    package func tickAsMember() { failures.resubmitReports() }
 
-    public func forgetBeacons() { timeouts.forgetBeacons() }
+    package func forgetBeacons() { timeouts.forgetBeacons() }
 
-    public func onRestart() {
+    package func onRestart() {
         encoder.onRestart()
         overrides.onRestart()
         history.onRestart()

@@ -10,17 +10,17 @@ import NIOCore
 ///
 /// The service stays dormant and writes nothing until its keys are in the store or an OSD reports to a monitor.
 /// ``PGMapStorage`` describes the layout.
-public final class PGMapService: ServiceState, PaxosService {
+package final class PGMapService: ServiceState, PaxosService {
     /// The committed map.
-    public private(set) var map = PGMap()
+    package private(set) var map = PGMap()
     private var pending = PGMap.Incremental()
     /// The sums of ``map`` together with the OSD map, cached until either changes.
     private var knownDigest: (digest: PGMapDigest, version: UInt64, osdEpoch: UInt32)?
 
-    public static var commands: [Command] { pgCommands }
+    package static var commands: [Command] { pgCommands }
     /// The service has no initial state; the first report creates it.
-    public var hasInitialState: Bool { false }
-    public func shouldStashFull() -> Bool { false }
+    package var hasInitialState: Bool { false }
+    package func shouldStashFull() -> Bool { false }
 
     /// Whether this cluster's OSDs report to the monitors.
     package var hasStatistics: Bool { lastCommitted > 0 }
@@ -39,9 +39,9 @@ public final class PGMapService: ServiceState, PaxosService {
 
     // MARK: State
 
-    public func forgetState() { (map, knownDigest) = (PGMap(), nil) }
+    package func forgetState() { (map, knownDigest) = (PGMap(), nil) }
 
-    public func updateFromPaxos() throws {
+    package func updateFromPaxos() throws {
         guard hasStatistics, map.version != lastCommitted else { return }
         let source = StoredReports(store: store)
         let first = map.version + 1
@@ -59,21 +59,21 @@ public final class PGMapService: ServiceState, PaxosService {
         }
     }
 
-    public func checkNewest() throws {
+    package func checkNewest() throws {
         guard hasStatistics, let value = try value(lastCommitted) else { return }
         _ = try CephDecoder.decode(PGMapStorage.Change.self, from: value, named: "pgmap/\(lastCommitted)")
     }
 
     /// Never called: the service has no initial state.
-    public func createInitial() throws {}
+    package func createInitial() throws {}
 
-    public func createPending() throws {
+    package func createPending() throws {
         pending = PGMap.Incremental(version: map.version + 1)
         pending.fullRatio = -1
         pending.nearfullRatio = -1
     }
 
-    public func encodePending(into transaction: inout StoreTransaction) throws {
+    package func encodePending(into transaction: inout StoreTransaction) throws {
         pending.stamp = environment.now
         // The ratios moved into the OSD map with luminous; jewel reads them here.
         let osdMap = context.osdMap
@@ -94,7 +94,7 @@ public final class PGMapService: ServiceState, PaxosService {
         encodeHealth(health(of: next), into: &transaction)
     }
 
-    public func read(_ proposal: StoreTransaction) throws {
+    package func read(_ proposal: StoreTransaction) throws {
         _ = try next(PGMapStorage.Change.self, in: proposal)
     }
 
@@ -110,20 +110,20 @@ public final class PGMapService: ServiceState, PaxosService {
     }
 
     /// Keeps 500 versions, the default of `mon_max_pgmap_epochs`, an option that 16.2 no longer has.
-    public func trimTarget() throws -> UInt64 {
+    package func trimTarget() throws -> UInt64 {
         let kept: UInt64 = 500
         return lastCommitted > kept ? lastCommitted - kept : 0
     }
 
     // MARK: OSD map
 
-    public func postPaxosUpdate() {
+    package func postPaxosUpdate() {
         guard hasStatistics, context.isLeader, map.lastOSDMapEpoch != context.osdMap.epoch else { return }
         context.atEndOfTurn(.encode) { [weak self] in self?.tick() }
     }
 
     /// Applies the changes of the OSD map to the PG map.
-    public func tick() {
+    package func tick() {
         let osdMap = context.osdMap
         guard hasStatistics, isWriteable, map.lastOSDMapEpoch < osdMap.epoch,
             pending.osdMapEpoch < osdMap.epoch
@@ -135,9 +135,9 @@ public final class PGMapService: ServiceState, PaxosService {
 
     // MARK: Messages
 
-    public func handles(_ message: any CephMessage) -> Bool { message is MPGStats }
+    package func handles(_ message: any CephMessage) -> Bool { message is MPGStats }
 
-    public func preprocess(_ request: Request) throws -> Bool {
+    package func preprocess(_ request: Request) throws -> Bool {
         guard let message = request.message.body as? MPGStats, message.fsid == context.monmap.fsid
         else { return true }
         return reporter(of: request) == nil
@@ -153,7 +153,7 @@ public final class PGMapService: ServiceState, PaxosService {
         return known.legacyOrFront == request.session.addresses.legacyOrFront ? osd : nil
     }
 
-    public func prepare(_ request: Request) throws -> RequestOutcome {
+    package func prepare(_ request: Request) throws -> RequestOutcome {
         guard let message = request.message.body as? MPGStats, let osd = reporter(of: request) else {
             return .replied
         }

@@ -7,13 +7,13 @@ import CephEncoding
 /// `read` commands are answered by any member of the quorum whose lease is valid; `write` commands by the
 /// leader, whose handler changes the service's pending state. Commands of the monitor itself (`status`,
 /// `mon_status`, …) belong to no service and need no quorum unless they say so.
-public final class Command: Sendable {
+package final class Command: Sendable {
     package typealias Handler = @Sendable ((any PaxosService)?, CommandCall) throws -> RequestOutcome
 
     /// The words before the first parameter, which clients send as `prefix`.
-    public let prefix: String
+    package let prefix: String
     /// The command's entry in ``CommandTable`` for the cluster's release.
-    public let description: CommandDescription
+    package let description: CommandDescription
 
     package enum Kind: Sendable { case read, write, monitor }
     package let kind: Kind
@@ -21,12 +21,12 @@ public final class Command: Sendable {
     package let owner: ObjectIdentifier?
     package let handler: Handler
 
-    public var signature: CommandSignature { CommandSignature(description.signature) }
-    public var flags: CommandDescription.Flags { description.flags }
+    package var signature: CommandSignature { CommandSignature(description.signature) }
+    package var flags: CommandDescription.Flags { description.flags }
     /// The service whose capability a caller needs: `mon`, `osd`, `auth`, `config-key`, ….
     package var module: String { description.module }
     /// Whether the command may change the cluster.
-    public var changesSomething: Bool { kind == .write || kind == .monitor && needs.contains(.write) }
+    package var changesSomething: Bool { kind == .write || kind == .monitor && needs.contains(.write) }
     /// Whether the command changes a service's state through Paxos.
     package var changesMaps: Bool { kind == .write }
 
@@ -57,7 +57,7 @@ public final class Command: Sendable {
     }
 
     /// A command that reads a service's state.
-    public static func read<S: PaxosService>(
+    package static func read<S: PaxosService>(
         _ words: String, _ body: @escaping @Sendable (S, CommandCall) throws -> CommandReply
     ) -> Command {
         reading(words) { (service: S, call) in .reply(try body(service, call)) }
@@ -74,7 +74,7 @@ public final class Command: Sendable {
     }
 
     /// A command that changes a service's state.
-    public static func write<S: PaxosService>(
+    package static func write<S: PaxosService>(
         _ words: String, _ body: @escaping @Sendable (S, CommandCall) throws -> RequestOutcome
     ) -> Command {
         Command(words, .write, ObjectIdentifier(S.self)) { service, call in

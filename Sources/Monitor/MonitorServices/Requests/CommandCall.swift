@@ -6,11 +6,11 @@ import CephMessages
 import NIOCore
 
 /// One invocation of a command: its arguments, its sender, and the means to reply.
-public struct CommandCall {
+package struct CommandCall {
     package unowned let context: any ServiceContext
-    public let arguments: CommandArguments
+    package let arguments: CommandArguments
     /// The request that carried the command, or that was created for a caller in this process.
-    public let request: Request
+    package let request: Request
 
     package init(context: any ServiceContext, arguments: CommandArguments, request: Request) {
         self.context = context
@@ -18,15 +18,15 @@ public struct CommandCall {
         self.request = request
     }
 
-    public var prefix: String { arguments.prefix }
-    public var session: Session { request.session }
+    package var prefix: String { arguments.prefix }
+    package var session: Session { request.session }
     /// The release whose output format the reply uses.
-    public var release: CephRelease { context.release }
+    package var release: CephRelease { context.release }
     /// The input data sent with the command (`-i FILE`).
-    public var input: ByteBuffer { request.message.body.data }
+    package var input: ByteBuffer { request.message.body.data }
 
     /// The requested output format; nil for plain text.
-    public var style: CephFormatter.Style? {
+    package var style: CephFormatter.Style? {
         guard case .string(let name)? = arguments["format"] else { return nil }
         return CephFormatter.Style(rawValue: name)
     }
@@ -34,21 +34,21 @@ public struct CommandCall {
     var form: ReplyFormat { ReplyFormat(style: style, level: release) }
 
     /// Output in the requested format, or in `fallback` where that is plain text.
-    public func formatted(
+    package func formatted(
         _ fallback: CephFormatter.Style, _ body: (inout CephFormatter) throws -> Void
     ) rethrows -> CommandReply {
         try form.formatted(fallback, body)
     }
 
     /// Output in the requested format, or the plain text.
-    public func reply(
+    package func reply(
         plain: @autoclosure () throws -> String, _ body: (inout CephFormatter) throws -> Void
     ) rethrows -> CommandReply {
         try form.reply(plain: try plain(), body)
     }
 
     /// Replies to a command whose handler returned `.later`. Only the first call has an effect.
-    public func reply(_ reply: CommandReply) { context.reply(to: request, reply) }
+    package func reply(_ reply: CommandReply) { context.reply(to: request, reply) }
 
     /// Makes the command wait until this monitor is in a quorum.
     package func requireQuorum() throws(Retry) { if !context.isInQuorum { throw .whenInQuorum } }

@@ -2,7 +2,7 @@ import CephCommon
 import NIOCore
 
 /// A group of members of the top-level object in a long reply.
-public enum DocumentPart {
+package enum DocumentPart {
     /// Written on the monitor's thread, from its state.
     case small((inout CephFormatter) -> Void)
     /// Written on any thread, from a copy of a large map.

@@ -3,11 +3,11 @@ import CephEncoding
 import NIOCore
 
 /// The number of peers by kind and by features (`FeatureMap` in src/mon/mon_types.h).
-public struct FeatureMap: Hashable, Sendable {
+package struct FeatureMap: Hashable, Sendable {
     /// By entity type, then by feature bits.
     private var counts: CephMap<UInt32, CephMap<UInt64, UInt64>> = [:]
 
-    public init() {}
+    package init() {}
 
     /// The number of peers of a kind by their feature bits.
     subscript(type: EntityType) -> CephMap<UInt64, UInt64> { counts[type.rawValue] ?? [:] }
@@ -29,17 +29,17 @@ public struct FeatureMap: Hashable, Sendable {
 }
 
 extension FeatureMap: CephCodable {
-    public init(from decoder: inout CephDecoder) throws {
+    package init(from decoder: inout CephDecoder) throws {
         counts = try decoder.versioned(upTo: 1) { _, body in try body.decode("m") }
     }
 
-    public func encode(into encoder: inout CephEncoder) {
+    package func encode(into encoder: inout CephEncoder) {
         encoder.versioned(1, compatible: 1) { $0.encode(counts) }
     }
 }
 
 extension FeatureMap: CephDumpable {
-    public func dump(to formatter: inout CephFormatter) {
+    package func dump(to formatter: inout CephFormatter) {
         for (type, groups) in counts {
             formatter.array(EntityType(rawValue: type).name) { list in
                 for (features, count) in groups {
@@ -72,7 +72,7 @@ extension CephFeatures {
     /// The release that clients with these features are reported as, by monitors of release `level`
     /// (`ceph_release_from_features`). 16.2 reports nothing newer than luminous, and 20 nothing newer than
     /// squid.
-    public func namedRelease(at level: CephRelease = .pacific) -> CephRelease {
+    package func namedRelease(at level: CephRelease = .pacific) -> CephRelease {
         let known = (CephRelease.argonaut.rawValue...CephRelease.newest.rawValue).map(CephRelease.init)
         let able = known.prefix { contains($0.clientFeatures(at: level)) }
         guard let last = able.last?.clientFeatures(at: level) else { return .unknown }

@@ -6,17 +6,17 @@ import DequeModule
 
 /// Tracks the requests in flight (`ops`) and keeps a history of finished ones (src/common/TrackedOp.h). A
 /// request is finished when its last reference is released.
-public final class OperationTracker {
+package final class OperationTracker {
     /// The record of one request.
-    public struct Operation {
+    package struct Operation {
         /// The request's message; nil if it was large, in which case only its description is kept.
         let message: MessageEnvelope?
         let description: String
-        public let source: EntityName
-        public let addresses: EntityAddressVector
-        public let received: Duration
-        public fileprivate(set) var duration: Duration
-        public let events: [(time: Duration, what: String)]
+        package let source: EntityName
+        package let addresses: EntityAddressVector
+        package let received: Duration
+        package fileprivate(set) var duration: Duration
+        package let events: [(time: Duration, what: String)]
         let isForwarded: Bool
     }
 
@@ -119,7 +119,7 @@ public final class OperationTracker {
     }
 
     /// The number of requests in flight.
-    public var count: Int { inFlight.count }
+    package var count: Int { inFlight.count }
 
     /// The number of requests in flight for longer than `limit`, and the age of the oldest; zeros if there
     /// are none (`OpTracker::visit_ops_in_flight`).
@@ -149,7 +149,7 @@ public final class OperationTracker {
     }
 
     /// Writes the output of `dump_historic_ops` or, with `longestFirst`, of `dump_historic_ops_by_duration`.
-    public func dumpRecent(longestFirst: Bool = false, to formatter: inout CephFormatter) {
+    package func dumpRecent(longestFirst: Bool = false, to formatter: inout CephFormatter) {
         let now = environment.monotonicTime
         let recent = longestFirst ? recent.sorted { $0.duration > $1.duration } : Array(recent)
         formatter.int("size", limits.recent)
@@ -162,7 +162,7 @@ public final class OperationTracker {
     }
 
     /// `dump_historic_slow_ops`
-    public func dumpSlow(to formatter: inout CephFormatter) {
+    package func dumpSlow(to formatter: inout CephFormatter) {
         formatter.int("num to keep", limits.slow)
         formatter.int("threshold to keep", limits.slowThreshold.components.seconds)
         formatter.array("Ops") { list in for one in slow { dump(one, to: &list) } }

@@ -7,11 +7,11 @@ import NIOCore
 
 /// A received message and its progress through the monitor (src/mon/MonOpRequest.h). A request may wait, be
 /// retried or be forwarded to the leader, and gets at most one reply.
-public final class Request {
-    public let message: MessageEnvelope
-    public let session: Session
+package final class Request {
+    package let message: MessageEnvelope
+    package let session: Session
     /// The monotonic time at which the message arrived.
-    public let received: Duration
+    package let received: Duration
     /// The election epoch in which the message arrived.
     package let epoch: UInt32
     /// The number that identifies the request to the leader and in Paxos values.
@@ -31,7 +31,7 @@ public final class Request {
     var keyring: Result<KeyRing, KeyRingError>?
     package private(set) var hasReply = false
     /// The steps that the request has gone through, with their times, for `ops`.
-    public private(set) var events: [(time: Duration, what: String)] = []
+    package private(set) var events: [(time: Duration, what: String)] = []
     /// Keeps the request's share of the messenger's budgets until it is finished.
     package var reservation: AnyObject?
     /// The size of the message in bytes; 0 if unknown.

@@ -2,7 +2,7 @@ import CephCommands
 
 /// The next step for a request, as decided by its handler. A handler rejects a request by throwing a
 /// ``CommandError``.
-public enum RequestOutcome {
+package enum RequestOutcome {
     /// The request is finished: it has had its reply, or needs none.
     case replied
     /// The handler has kept the request and will reply later.
@@ -20,7 +20,7 @@ public enum RequestOutcome {
 }
 
 /// The event after which a request is retried from the start. A handler may also throw it.
-public enum Retry: Error {
+package enum Retry: Error {
     /// Propose the pending changes of the request's service, and retry once they are committed.
     case whenCommitted
     /// Retry once the named service is readable at this version or a later one.

@@ -5,24 +5,24 @@ import Consensus
 import NIOCore
 
 /// A peer that talks to this monitor (src/mon/Session.h: `MonSession`).
-public final class Session {
-    public let connection: ConnectionID
+package final class Session {
+    package let connection: ConnectionID
     /// The peer's name on the wire, such as `client.4123` or `osd.0`, as far as authentication confirms it.
-    public var name: EntityName { didSet { cachedAuditPrefix = nil } }
+    package var name: EntityName { didSet { cachedAuditPrefix = nil } }
     /// The entity whose key the peer has.
-    public var authName: AuthEntityName { didSet { cachedAuditPrefix = nil } }
-    public var addresses: EntityAddressVector { didSet { cachedAuditPrefix = nil } }
+    package var authName: AuthEntityName { didSet { cachedAuditPrefix = nil } }
+    package var addresses: EntityAddressVector { didSet { cachedAuditPrefix = nil } }
     /// The address that the peer's packets come from, because capabilities may name networks.
-    public var socketAddress: EntityAddress
-    public var features: CephFeatures
+    package var socketAddress: EntityAddress
+    package var features: CephFeatures
     /// The former addresses of this monitor to which the peer connected; nil if it used the current ones.
-    public var reached: EntityAddressVector?
+    package var reached: EntityAddressVector?
     /// The hostname that the peer reports; empty until it does.
-    public package(set) var remoteHost = ""
-    public var caps = MonCap()
-    public var globalID: UInt64 = 0
+    package var remoteHost = ""
+    package var caps = MonCap()
+    package var globalID: UInt64 = 0
     /// Whether the peer has authenticated.
-    public var isAuthenticated = false
+    package var isAuthenticated = false
     /// Whether the session has been closed. The peer resends its unanswered requests in its next session.
     package var isClosed = false
     /// The key with which the peer authenticated; nil for monitors, and if cephx is disabled.
@@ -30,26 +30,26 @@ public final class Session {
     /// The encoding from which ``caps`` was last parsed.
     private var encodedCaps: ByteBuffer?
     /// The exchange that handles the `MAuth` messages with which the peer renews its tickets.
-    public var authentication = AuthMessageExchange()
+    package var authentication = AuthMessageExchange()
     /// Subscriptions by name (`osdmap`, `monmap`, `log-info`, …).
-    public var subscriptions: [String: Subscription] = [:]
+    package var subscriptions: [String: Subscription] = [:]
     /// Whether the session has ever subscribed to the log or to `kv:` keys. Few sessions do, and the flag
     /// saves searching every session's subscriptions on each write.
     private(set) var followsWrites = false
     /// The options that were sent last; nil before the first time.
     var options: CephMap<String, String>?
     /// The last OSD map epoch that was sent.
-    public var osdEpoch: UInt32 = 0
+    package var osdEpoch: UInt32 = 0
     /// In a stretch cluster: whether the peer is an OSD known to be in this monitor's site.
     var isAtHome = false
     /// The monotonic time at which the session is closed unless the peer sends something.
-    public var timeout: Duration
+    package var timeout: Duration
     /// Set if a peon forwards this peer's requests: replies go back through that peon, under its request `tid`.
-    public var proxy: Proxy?
+    package var proxy: Proxy?
     /// The name of the forwarding peon.
-    public var proxyName: String?
+    package var proxyName: String?
     /// When the session began.
-    public let created: UTime
+    package let created: UTime
     private var cachedAuditPrefix: String?
 
     /// The start of the peer's audit lines: `from='client.4123 10.0.0.1:0/17' entity='client.admin' `. Every command
@@ -70,16 +70,16 @@ public final class Session {
         return prefix
     }
 
-    public struct Proxy: Hashable, Sendable {
-        public var connection: ConnectionID
-        public var tid: UInt64
+    package struct Proxy: Hashable, Sendable {
+        package var connection: ConnectionID
+        package var tid: UInt64
 
         package init(connection: ConnectionID, tid: UInt64) {
             (self.connection, self.tid) = (connection, tid)
         }
     }
 
-    public init(
+    package init(
         connection: ConnectionID, name: EntityName, authName: AuthEntityName = AuthEntityName(),
         addresses: EntityAddressVector = EntityAddressVector(),
         socketAddress: EntityAddress = EntityAddress(),
@@ -96,14 +96,14 @@ public final class Session {
     }
 
     /// Begins a subscription, or replaces the one of this name.
-    public func subscribe(to name: String, _ subscription: Subscription) {
+    package func subscribe(to name: String, _ subscription: Subscription) {
         subscriptions[name] = subscription
         if name.hasPrefix("log-") || name.hasPrefix("kv:") { followsWrites = true }
     }
 
     /// Applies the peer's authenticated identity and capabilities.
     /// - Returns: false, with the session unchanged, if the peer's claimed name does not match its key.
-    public func accept(_ result: AuthResult) -> Bool {
+    package func accept(_ result: AuthResult) -> Bool {
         guard let proven = result.name(ofPeerSaying: name) else { return false }
         name = proven
         isAuthenticated = true
@@ -119,7 +119,7 @@ public final class Session {
     }
 
     /// Marks the peer as authenticated with the `mon.` key.
-    public func acceptMonitor() {
+    package func acceptMonitor() {
         isAuthenticated = true
         authName = AuthEntityName(.mon)
         caps = .allowAll
@@ -147,19 +147,19 @@ public final class Session {
     }
 
     /// Whether the session's capabilities allow `permissions` on a service's messages.
-    public func isCapable(_ service: String, _ permissions: CapPermissions) -> Bool {
+    package func isCapable(_ service: String, _ permissions: CapPermissions) -> Bool {
         caps.isCapable(authName, service: service, needs: permissions, peer: socketAddress)
     }
 }
 
 /// A session's subscription (`MMonSubscribe`).
-public struct Subscription: Hashable, Sendable {
+package struct Subscription: Hashable, Sendable {
     /// The first version that the session lacks.
-    public var next: UInt64
+    package var next: UInt64
     /// Whether the subscription ends after one update.
-    public var isOneTime: Bool
+    package var isOneTime: Bool
 
-    public init(next: UInt64, isOneTime: Bool) {
+    package init(next: UInt64, isOneTime: Bool) {
         self.next = next
         self.isOneTime = isOneTime
     }

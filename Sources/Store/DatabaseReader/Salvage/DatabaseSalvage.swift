@@ -3,7 +3,7 @@
 ///
 /// If the newest write to a key is lost, an older value can reappear. ``mayBeOld(sequence:)`` and
 /// ``hasLostTables`` report when that is possible.
-public final class DatabaseSalvage {
+package final class DatabaseSalvage {
     private let memTable = MemTable()
     private var tables: [SalvagedTable] = []
     private var deletedRanges: [DeletedRange] = []
@@ -11,16 +11,16 @@ public final class DatabaseSalvage {
     /// Writes with lower sequence numbers may be missing from the logs.
     private var oldestSafeSequence: UInt64 = 0
     /// Whether a table, or part of one, is missing or unreadable.
-    public private(set) var hasLostTables = false
+    package private(set) var hasLostTables = false
     /// The file and offset of each lost part, to avoid duplicates when another cursor reaches it.
     private var reported: Set<String> = []
 
     /// The parts that cannot be read. Corrupt table blocks are added as a cursor reaches them.
-    public var lost: [LostPart] { found }
+    package var lost: [LostPart] { found }
 
     /// - Parameter path: the database's directory. No other process may write to it.
     /// - Throws: ``DatabaseReaderError`` if a file cannot be read, or the store uses an unsupported format.
-    public init(path: String) throws {
+    package init(path: String) throws {
         let directory = try OpenDirectory(path: path)
         let names = try directory.names()
         let manifest = try ManifestSalvage(directory, names: names)
@@ -32,10 +32,10 @@ public final class DatabaseSalvage {
 
     /// Whether a newer write to a key may have been lost from the logs, given the sequence number of its
     /// newest readable write.
-    public func mayBeOld(sequence: UInt64) -> Bool { sequence < oldestSafeSequence }
+    package func mayBeOld(sequence: UInt64) -> Bool { sequence < oldestSafeSequence }
 
     /// Returns a cursor for a single pass from the first key to the last. The cursor cannot seek.
-    public func makeCursor() -> DatabaseCursor {
+    package func makeCursor() -> DatabaseCursor {
         let logged: [InternalCursor] = memTable.entries.isEmpty ? [] : [MemTableCursor(memTable)]
         let children = tables.map { table in
             SalvagedTableCursor(table) { [self] part in

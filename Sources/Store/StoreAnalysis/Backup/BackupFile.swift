@@ -10,7 +10,7 @@ import SystemSupport
 /// `replay-trace` reads it too. Each record has a checksum in its envelope, after the fields that Ceph knows. Later commits
 /// follow at the end, one record for each Paxos version. Every prefix of the file that contains the initial
 /// copy is therefore the store as it was at some version.
-public enum BackupFile {
+package enum BackupFile {
     /// Precedes the checksum, so that records without a checksum can be recognized.
     private static let mark: UInt32 = 0x7362_636d
     static let headerSize = 6
@@ -20,7 +20,7 @@ public enum BackupFile {
     package static let completed = StoreKey("backup", "complete")
 
     /// Encodes a transaction as a record.
-    public static func encode(_ transaction: StoreTransaction) -> ByteBuffer {
+    package static func encode(_ transaction: StoreTransaction) -> ByteBuffer {
         var bytes = transaction.encoded()
         let length = bytes.getInteger(at: bytes.readerIndex + 2, endianness: .little, as: UInt32.self) ?? 0
         bytes.setInteger(length &+ UInt32(tailSize), at: bytes.readerIndex + 2, endianness: .little)
@@ -49,7 +49,7 @@ public enum BackupFile {
     }
 
     /// Whether a file begins with a record of a backup.
-    public static func isBackup(_ path: String) -> Bool {
+    package static func isBackup(_ path: String) -> Bool {
         guard isFile(path), let file = try? OpenFile(reading: path),
             let header = try? file.readBuffer(headerSize, at: 0),
             let size = size(ofRecord: header), size > headerSize + tailSize,
@@ -59,7 +59,7 @@ public enum BackupFile {
     }
 
     /// Whether a path can be a backup: a file, not a data directory.
-    public static func isFile(_ path: String) -> Bool {
+    package static func isFile(_ path: String) -> Bool {
         FileSystem.isRegularFile(path)
     }
 }

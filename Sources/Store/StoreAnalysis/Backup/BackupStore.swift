@@ -4,16 +4,16 @@ import NIOCore
 import SystemSupport
 
 /// Reads a backup as a store. Only the keys and the locations of their values are held in memory.
-public final class BackupStore {
+package final class BackupStore {
     private struct Location {
         let offset: Int
         let size: Int
         let operation: Int
     }
 
-    public let path: String
+    package let path: String
     /// The size of the complete records. An interrupted append may have left a partial record after them.
-    public let size: Int
+    package let size: Int
     /// The size of the file, including any bytes after the last complete record.
     let fileSize: Int
     /// The size of the full copy with which the file begins.
@@ -23,7 +23,7 @@ public final class BackupStore {
     /// The last record that was read, cached because adjacent keys are usually in the same record.
     private var recent: (offset: Int, transaction: StoreTransaction)?
 
-    public init(path: String) throws {
+    package init(path: String) throws {
         let file = try translated { try OpenFile(reading: path) }
         guard let status = try? file.status(), status.isRegularFile else {
             throw StoreError(.notAStore, "\(path) is not a backup of a monitor's store")
@@ -125,7 +125,7 @@ public final class BackupStore {
         return value
     }
 
-    public func approximateSize(from: [UInt8], to: [UInt8]) -> UInt64 {
+    package func approximateSize(from: [UInt8], to: [UInt8]) -> UInt64 {
         let share = Double(max(0, position(of: to) - position(of: from))) / Double(max(1, entries.count))
         return UInt64(Double(size) * share)
     }
@@ -136,6 +136,6 @@ extension BackupStore: SortedEntries {
     package func entryKey(at index: Int) -> [UInt8] { entries[index].key }
     package func entryValue(at index: Int) throws -> ByteBuffer { try value(at: entries[index].location) }
 
-    public func value(of key: StoreKey) throws -> ByteBuffer? { try storedValue(of: key) }
-    public func makeCursor() -> any StoreCursor { SortedEntriesCursor(self) }
+    package func value(of key: StoreKey) throws -> ByteBuffer? { try storedValue(of: key) }
+    package func makeCursor() -> any StoreCursor { SortedEntriesCursor(self) }
 }

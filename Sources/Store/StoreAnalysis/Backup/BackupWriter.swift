@@ -2,7 +2,7 @@ import MonitorStore
 import SystemSupport
 
 /// Writes a new backup, which has a temporary name until it is complete, or appends commits to an existing backup.
-public final class BackupWriter {
+package final class BackupWriter {
     private let path: String
     private let temporary: String?
     /// Whether this writer has locked the temporary file and has not completed it.
@@ -10,10 +10,10 @@ public final class BackupWriter {
     private let file: OpenFile
     private var size: Int
     /// The new path of the backup that this one has replaced.
-    public private(set) var kept: String?
+    package private(set) var kept: String?
 
     /// Starts a new backup. Only the owner may read it, because it contains all keys of the cluster.
-    public init(new path: String) throws {
+    package init(new path: String) throws {
         file = try Self.openLocked("\(path).part", creatingWith: 0o600, for: path)
         self.path = path
         temporary = "\(path).part"
@@ -23,7 +23,7 @@ public final class BackupWriter {
     }
 
     /// Continues a backup after its last complete record. Any bytes after that record are saved in `PATH.corrupt-N` first.
-    public init(continuing backup: BackupStore) throws {
+    package init(continuing backup: BackupStore) throws {
         file = try Self.openLocked(backup.path, creatingWith: nil, for: backup.path)
         path = backup.path
         temporary = nil
@@ -50,14 +50,14 @@ public final class BackupWriter {
         return file
     }
 
-    public func append(_ transaction: StoreTransaction) throws {
+    package func append(_ transaction: StoreTransaction) throws {
         let record = BackupFile.encode(transaction)
         try file.writeBuffer(record, at: size)
         size += record.readableBytes
     }
 
     /// Makes everything durable. A new backup is then renamed to its final path.
-    public func finish() throws {
+    package func finish() throws {
         if temporary != nil {
             var note = StoreTransaction()
             note.put(BackupFile.completed.prefix, BackupFile.completed.key, version: 1)

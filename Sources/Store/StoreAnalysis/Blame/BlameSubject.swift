@@ -1,26 +1,26 @@
 import CephEncoding
 
 /// The object of a `blame` query, such as a pool or an option.
-public struct BlameSubject: Hashable, Sendable {
-    public enum Kind: String, Sendable, CaseIterable {
+package struct BlameSubject: Hashable, Sendable {
+    package enum Kind: String, Sendable, CaseIterable {
         case pool, config, auth
         case configKey = "config-key"
         case flag, crush, rule, profile, osd, fs, module
     }
 
     /// The error for arguments that do not name a subject.
-    public struct Unknown: Error, CustomStringConvertible {
-        public let description: String
+    package struct Unknown: Error, CustomStringConvertible {
+        package let description: String
     }
 
-    public let kind: Kind
+    package let kind: Kind
     /// The object's name, such as `rbd` or `client.nova`; for an option, the section: `osd.1`.
-    public let name: String
+    package let name: String
     /// One field of the object, such as `size`, `debug_ms` or `mon`; nil for all fields.
-    public let part: String?
+    package let part: String?
 
     /// - Parameter words: `pool rbd size`
-    public init(_ words: [String]) throws(Unknown) {
+    package init(_ words: [String]) throws(Unknown) {
         guard let first = words.first, let kind = Kind(rawValue: first) else {
             let kinds = Kind.allCases.map(\.rawValue).joined(separator: ", ")
             throw Unknown(description: "unknown kind '\(words.first ?? "")'; choose from: \(kinds)")
@@ -41,7 +41,7 @@ public struct BlameSubject: Hashable, Sendable {
     }
 
     /// The kind and name, such as `pool rbd`.
-    public var title: String { name.isEmpty ? kind.rawValue : "\(kind.rawValue) \(name)" }
+    package var title: String { name.isEmpty ? kind.rawValue : "\(kind.rawValue) \(name)" }
 
     /// The Paxos service that stores the subject.
     var service: String {

@@ -8,20 +8,20 @@ extension BlamedChange {
     }
 
     /// `size 3 → 2`
-    public var title: String {
+    package var title: String {
         let text =
             verdict == nil || !isOldKnown ? "\(part) \(shown(new))" : "\(part) \(shown(old)) → \(shown(new))"
         return text.onOneLine
     }
 
     /// The time and version of the change, such as `~2026-12-24T08:16:49, osdmap 12`.
-    public var timeAndVersion: String {
+    package var timeAndVersion: String {
         let text = time.map { (isTimeEstimated ? "~" : "") + $0.toTheSecond } ?? "at an unknown time"
         return "\(text), \(service) \(version)"
     }
 
     /// The commands that may have made the change, one per line.
-    public var culprits: [String] {
+    package var culprits: [String] {
         switch verdict {
         case nil: ["not changed since the oldest version that is kept"]
         case .command(let command): [command.line]
@@ -52,7 +52,7 @@ extension LoggedCommand {
 }
 
 extension BlamedChange: CephDumpable {
-    public func dump(to formatter: inout CephFormatter) {
+    package func dump(to formatter: inout CephFormatter) {
         formatter.string("part", part)
         if isOldKnown { dump("old", old, to: &formatter) }
         dump("new", new, to: &formatter)

@@ -2,8 +2,8 @@ import CephEncoding
 import MonitorStore
 
 /// The last change to one field of a subject, and the command that made it.
-public struct BlamedChange: Hashable, Sendable {
-    public enum Verdict: Hashable, Sendable {
+package struct BlamedChange: Hashable, Sendable {
+    package enum Verdict: Hashable, Sendable {
         /// The command names this exact change, and finished at the time of the change.
         case command(LoggedCommand)
         /// Any of these commands could have made the change, but their arguments do not show it.
@@ -15,28 +15,28 @@ public struct BlamedChange: Hashable, Sendable {
     }
 
     /// The field's name, such as `size`.
-    public let part: String
+    package let part: String
     /// Nil if there was none, or if ``isOldKnown`` is false.
-    public let old: String?
-    public let isOldKnown: Bool
-    public let new: String?
-    public let service: String
-    public let version: UInt64
-    public let time: UTime?
-    public let isTimeEstimated: Bool
+    package let old: String?
+    package let isOldKnown: Bool
+    package let new: String?
+    package let service: String
+    package let version: UInt64
+    package let time: UTime?
+    package let isTimeEstimated: Bool
     /// Nil for a part that has not changed since the oldest version that the store has, which is ``version``.
-    public internal(set) var verdict: Verdict?
+    package internal(set) var verdict: Verdict?
 }
 
 /// Finds who last changed a subject, by matching the versions that changed it with the commands in the audit log.
-public struct Blame {
+package struct Blame {
     private let subject: BlameSubject
     private let reader: any KeyValueReader
     private let versions: BlameVersions
     private let order: PaxosOrder
     private let trail: AuditTrail
 
-    public init(_ subject: BlameSubject, in reader: any KeyValueReader) throws {
+    package init(_ subject: BlameSubject, in reader: any KeyValueReader) throws {
         try self.init(subject, in: reader, order: PaxosOrder(reader: reader))
     }
 
@@ -49,7 +49,7 @@ public struct Blame {
     }
 
     /// The last change of each field, newest first; empty if no version contains the subject.
-    public func changes() throws -> [BlamedChange] {
+    package func changes() throws -> [BlamedChange] {
         var search = ChangeSearch(wanted: subject.part)
         let numbers = try versions.versions()
         for version in numbers.reversed() where !search.isDone {

@@ -5,7 +5,7 @@ import CephEncoding
 
 extension LoggedCommand {
     /// The command line, such as `ceph osd pool set rbd size 2`, with secrets masked.
-    public var text: String {
+    package var text: String {
         guard !isHidden else { return "(config set or config-key set: the log hides which)" }
         var rest = arguments.filter { !["prefix", "target", "format"].contains($0.name) }
         var line = ["ceph", prefix]

@@ -5,14 +5,14 @@ import CephEncoding
 
 /// A finished monitor command, parsed from its audit log entry:
 /// `from='client.? 10.0.0.5:0/413' entity='client.admin' cmd='[{"prefix": "osd set", "key": "noout"}]': finished`.
-public struct LoggedCommand: Hashable, Sendable {
-    public let time: UTime
+package struct LoggedCommand: Hashable, Sendable {
+    package let time: UTime
     /// The version of the log that has the line.
     let version: UInt64
     /// The connection: `client.? 10.0.0.5:0/413`.
-    public let from: String
+    package let from: String
     /// The authenticated entity: `client.admin`.
-    public let entity: String
+    package let entity: String
     /// The arguments by name, including `prefix`. Empty for commands whose
     /// text monitors never
     /// log, since it may have secrets: `config set` and `config-key set`.
@@ -81,17 +81,17 @@ public struct LoggedCommand: Hashable, Sendable {
     var sender: String { "\(entity) \(from.replacing(/:\d+\/\d+/, with: ""))" }
 
     /// Whether the log omits the command's text.
-    public var isHidden: Bool { arguments.isEmpty }
+    package var isHidden: Bool { arguments.isEmpty }
 
     /// `osd pool set`
-    public var prefix: String { self["prefix"]?.first ?? "" }
+    package var prefix: String { self["prefix"]?.first ?? "" }
 
     package subscript(name: String) -> [String]? { arguments.first { $0.name == name }?.values }
 
 }
 
 extension LoggedCommand: CephDumpable {
-    public func dump(to formatter: inout CephFormatter) {
+    package func dump(to formatter: inout CephFormatter) {
         formatter.stream("time", time)
         formatter.string("entity", entity)
         formatter.string("from", from)

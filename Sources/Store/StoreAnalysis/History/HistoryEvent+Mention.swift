@@ -1,14 +1,14 @@
 extension HistoryEvent {
     /// The event with only the changes that concern a pool; nil if there are none. Changes and audited commands
     /// both quote the pool's name.
-    public func about(pool: String) -> HistoryEvent? {
+    package func about(pool: String) -> HistoryEvent? {
         only { $0.contains("'\(pool)'") || $0.contains("\"\(pool)\"") }
     }
 
     /// The event with only the changes that an entity made, or that affect its key or capabilities; nil if
     /// there are none.
     /// - Parameter entity: `client.nova`, `osd.1`
-    public func about(entity: String) -> HistoryEvent? { only { Self.mentions(entity, in: $0) } }
+    package func about(entity: String) -> HistoryEvent? { only { Self.mentions(entity, in: $0) } }
 
     private func only(_ isWanted: (String) -> Bool) -> HistoryEvent? {
         let wanted = changes.filter(isWanted)

@@ -3,16 +3,16 @@ import CephEncoding
 import CephPlacement
 
 /// The changes of one version of a service, or one line of the cluster log.
-public struct HistoryEvent: Sendable, Hashable {
+package struct HistoryEvent: Sendable, Hashable {
     /// The time of the change; nil if it cannot be estimated.
-    public internal(set) var time: UTime?
+    package internal(set) var time: UTime?
     /// Whether the time is not the version's own, but that of values committed near it.
-    public internal(set) var isEstimated: Bool
+    package internal(set) var isEstimated: Bool
     /// `osdmap`
-    public let service: String
-    public let version: UInt64
+    package let service: String
+    package let version: UInt64
     /// One sentence for each change, without line breaks.
-    public let changes: [String]
+    package let changes: [String]
 
     init(
         time: UTime?, isEstimated: Bool = false, service: String, version: UInt64, changes: [String]
@@ -28,13 +28,13 @@ public struct HistoryEvent: Sendable, Hashable {
     private static let epochs: Set<String> = ["osdmap", "monmap", "mdsmap", "mgr", "nvmeofgw"]
 
     /// `2026-11-21T07:50:03.123456+0000`, with a `~` in front where it is estimated.
-    public var timeText: String {
+    package var timeText: String {
         (isEstimated ? "~" : "") + (time?.description ?? "unknown time")
     }
 }
 
 extension HistoryEvent: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         let letter = Self.epochs.contains(service) ? "e" : "v"
         return "\(timeText)  \(service) \(letter)\(version): \(changes.joined(separator: "; "))"
     }
@@ -58,7 +58,7 @@ extension HistoryEvent {
 }
 
 extension HistoryEvent: CephDumpable {
-    public func dump(to formatter: inout CephFormatter) {
+    package func dump(to formatter: inout CephFormatter) {
         if let time { formatter.stream("time", time) } else { formatter.null("time") }
         formatter.bool("estimated", isEstimated)
         formatter.string("service", service)

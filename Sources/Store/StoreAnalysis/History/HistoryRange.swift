@@ -4,7 +4,7 @@ import SystemSupport
 
 /// The start or end of a history: a ``TypedTime``, `yesterday 18:00`, or an age such as `1h30m`, counted back
 /// from the store's newest change.
-public struct HistoryTime: Sendable {
+package struct HistoryTime: Sendable {
     private enum Form {
         case time(TypedTime)
         case age(seconds: UInt32)
@@ -12,7 +12,7 @@ public struct HistoryTime: Sendable {
     private let form: Form
 
     /// - Returns: nil for any other text.
-    public init?(_ text: String) {
+    package init?(_ text: String) {
         self.init(text, today: UTime(seconds: UInt32(clamping: SystemClock.wall.seconds)))
     }
 
@@ -54,11 +54,11 @@ public struct HistoryTime: Sendable {
 }
 
 /// The time range of the events to show.
-public struct HistoryRange: Sendable {
+package struct HistoryRange: Sendable {
     package let since: UTime?
     package let end: UTime?
 
-    public init(since: HistoryTime?, until: HistoryTime?, in reader: any KeyValueReader) {
+    package init(since: HistoryTime?, until: HistoryTime?, in reader: any KeyValueReader) {
         self.init(
             since: since, until: until,
             last: since == nil && until == nil ? nil : StoreProfile(reader).lastChange)
@@ -71,7 +71,7 @@ public struct HistoryRange: Sendable {
     }
 
     /// Events without a time are older than all others.
-    public func includes(_ event: HistoryEvent) -> Bool {
+    package func includes(_ event: HistoryEvent) -> Bool {
         guard let time = event.time else { return since == nil }
         return time >= since ?? .zero && end.map { time < $0 } ?? true
     }

@@ -26,14 +26,14 @@ struct LogHistory: ServiceHistory {
 }
 
 /// A filter for the entries of the cluster log.
-public struct LogChoice: Sendable {
+package struct LogChoice: Sendable {
     private let hasAudit: Bool
     private let level: ClogType
 
     /// - Parameters:
     ///   - hasAudit: whether to include the audit channel, which logs every command.
     ///   - level: the lowest priority to include.
-    public init(hasAudit: Bool = true, level: ClogType = .debug) {
+    package init(hasAudit: Bool = true, level: ClogType = .debug) {
         self.hasAudit = hasAudit
         self.level = level
     }

@@ -5,21 +5,21 @@ import CephPlacement
 import MonitorStore
 
 /// The reason why a version has no map.
-public struct MapVersionError: Error, CustomStringConvertible {
-    public let description: String
+package struct MapVersionError: Error, CustomStringConvertible {
+    package let description: String
     init(_ description: String) { self.description = description }
 }
 
 /// Provides the full map of any version: the stored one, or one rebuilt from the nearest earlier full map.
-public struct MapVersions {
+package struct MapVersions {
     private let reader: any KeyValueReader
 
-    public init(reader: any KeyValueReader) { self.reader = reader }
+    package init(reader: any KeyValueReader) { self.reader = reader }
 
     /// The names of the available maps.
-    public static let maps = ["monmap", "osdmap", "mdsmap", "mgr", "auth", "crushmap", "nvmeofgw"]
+    package static let maps = ["monmap", "osdmap", "mdsmap", "mgr", "auth", "crushmap", "nvmeofgw"]
 
-    public func map(_ name: String, version: UInt64) throws -> any CephRecord & CephDumpable {
+    package func map(_ name: String, version: UInt64) throws -> any CephRecord & CephDumpable {
         switch name {
         case "monmap": try MonMap.decode(from: try reader.value(of: name, version))
         case "mdsmap": try FSMap.decode(from: try reader.value(of: name, version))
@@ -33,7 +33,7 @@ public struct MapVersions {
         }
     }
 
-    public func osdMap(_ epoch: UInt64) throws -> OSDMap {
+    package func osdMap(_ epoch: UInt64) throws -> OSDMap {
         try rebuilt(
             "osdmap", epoch, empty: OSDMap(),
             apply: { map, epoch in
@@ -41,7 +41,7 @@ public struct MapVersions {
             })
     }
 
-    public func auth(_ version: UInt64) throws -> AuthFull {
+    package func auth(_ version: UInt64) throws -> AuthFull {
         try rebuilt(
             "auth", version, empty: AuthFull(),
             apply: { full, version in

@@ -6,7 +6,7 @@ import NIOCore
 
 /// The Paxos version that committed each version of a service, and its approximate time, as far back as the
 /// log reaches.
-public struct PaxosOrder: Sendable {
+package struct PaxosOrder: Sendable {
     private typealias Stamp = (position: UInt64, time: UTime)
 
     private var positions: [String: [UInt64: UInt64]] = [:]
@@ -16,7 +16,7 @@ public struct PaxosOrder: Sendable {
     /// An empty order.
     package init() {}
 
-    public init(reader: some KeyValueReader) throws {
+    package init(reader: some KeyValueReader) throws {
         let last = try? reader.version("paxos", "last_committed")
         for position in try reader.storedVersions(of: "paxos") {
             if let last, position > last { break }

@@ -5,21 +5,21 @@ import CephPlacement
 import MonitorStore
 
 /// The history of a cluster, from the versions in its monitor's store, with all services merged in time order.
-public struct StoreHistory {
+package struct StoreHistory {
     /// Services with a history, in the order in which events of the same time are shown.
-    public static let services = [
+    package static let services = [
         "monmap", "osdmap", "mdsmap", "mgr", "mgrstat", "auth", "config", "kv", "nvmeofgw", "logm",
     ]
     /// The services that are shown by default. `mgrstat` is left out because it has a version every few
     /// seconds.
-    public static let usualServices = services.filter { $0 != "mgrstat" }
+    package static let usualServices = services.filter { $0 != "mgrstat" }
 
     private let sources: [HistorySource]
 
     /// - Parameters:
     ///   - services: names from ``services``; others are ignored.
     ///   - log: the filter for the service `logm`.
-    public init(
+    package init(
         reader: any KeyValueReader, services: [String] = usualServices, log: LogChoice = LogChoice()
     ) throws {
         try self.init(
@@ -39,7 +39,7 @@ public struct StoreHistory {
     }
 
     /// Calls `body` with every event in order.
-    public func forEach(_ body: (HistoryEvent) throws -> Void) rethrows {
+    package func forEach(_ body: (HistoryEvent) throws -> Void) rethrows {
         var last: UTime?
         while let (source, key) = next() {
             guard var event = source.take()?.event else { return }

@@ -3,14 +3,14 @@ import CephEncoding
 
 /// A time as people type it, or copy it from a log: `2026-11-21`, `2026-11-21 07:50`, `2026-11-21T08:50:03.123+0100`.
 /// Without an offset it is in UTC, like all times that the tools print.
-public struct TypedTime: Hashable, Sendable {
+package struct TypedTime: Hashable, Sendable {
     /// The start of the period that the text denotes.
-    public let start: UTime
+    package let start: UTime
     /// The end of that period, excluded: a day later for `2026-11-21`, a second later for `07:50:03`.
-    public let end: UTime
+    package let end: UTime
 
     /// - Returns: nil for a text in any other format, and for times that do not exist, such as 30 February.
-    public init?(_ text: String) {
+    package init?(_ text: String) {
         var reader = Reader(rest: text.utf8[...])
         if let seconds = Self.secondsSince1970(text) {
             start = seconds

@@ -1,13 +1,13 @@
 import CephCommon
 
 /// One difference between two dumps.
-public struct ValueDifference: Sendable, Hashable {
+package struct ValueDifference: Sendable, Hashable {
     /// `pools[2 rbd].size`
-    public let path: String
+    package let path: String
     /// Nil if the value was added.
-    public let old: ValueTree?
+    package let old: ValueTree?
     /// Nil if the value was removed.
-    public let new: ValueTree?
+    package let new: ValueTree?
 
     package init(path: String, old: ValueTree?, new: ValueTree?) {
         (self.path, self.old, self.new) = (path, old, new)
@@ -15,7 +15,7 @@ public struct ValueDifference: Sendable, Hashable {
 }
 
 extension ValueDifference: CustomStringConvertible {
-    public var description: String {
+    package var description: String {
         let text =
             switch (old, new) {
             case (let old?, let new?): "\(path): \(Self.shown(old)) → \(Self.shown(new))"
@@ -29,7 +29,7 @@ extension ValueDifference: CustomStringConvertible {
 }
 
 extension ValueDifference: CephDumpable {
-    public func dump(to formatter: inout CephFormatter) {
+    package func dump(to formatter: inout CephFormatter) {
         formatter.string("change", old == nil ? "added" : new == nil ? "removed" : "changed")
         formatter.string("path", path)
         old?.dump("old", to: &formatter)
@@ -39,7 +39,7 @@ extension ValueDifference: CephDumpable {
 
 extension ValueDifference {
     /// All differences between two dumps, in their order.
-    public static func all(from old: ValueTree, to new: ValueTree) -> [ValueDifference] {
+    package static func all(from old: ValueTree, to new: ValueTree) -> [ValueDifference] {
         var differences: [ValueDifference] = []
         compare("", old, new, &differences)
         return differences

@@ -6,19 +6,19 @@ import MonitorStore
 import NIOCore
 
 /// The reasons why a store is larger than a healthy one, and what to do about each.
-public struct StoreGrowth {
-    public struct Reason: Sendable, Equatable {
-        public let sentence: String
-        public let advice: String
+package struct StoreGrowth {
+    package struct Reason: Sendable, Equatable {
+        package let sentence: String
+        package let advice: String
     }
 
-    public private(set) var reasons: [Reason] = []
+    package private(set) var reasons: [Reason] = []
     private let reader: any KeyValueReader
 
     /// - Parameters:
     ///   - sizes: the bytes of keys and values by prefix.
     ///   - onDisk: the size of the database's files.
-    public init(_ reader: any KeyValueReader, sizes: [String: UInt64], onDisk: UInt64) {
+    package init(_ reader: any KeyValueReader, sizes: [String: UInt64], onDisk: UInt64) {
         self.reader = reader
         let live = sizes.values.reduce(0, +)
         findDeadSpace(live: live, onDisk: onDisk)

@@ -5,23 +5,23 @@ import MonitorStore
 import NIOCore
 
 /// The basic facts about a store: its cluster, its newest maps and the time of its last change.
-public struct StoreProfile: Sendable {
+package struct StoreProfile: Sendable {
     /// The newest monmap, or nil if it is unreadable.
-    public let monMap: MonMap?
+    package let monMap: MonMap?
     /// Whether a sync from another monitor did not finish. A monitor clears such a store at startup.
-    public let hasUnfinishedSync: Bool
-    public let lastCommitted: UInt64
+    package let hasUnfinishedSync: Bool
+    package let lastCommitted: UInt64
     /// The Paxos version that this monitor accepted but did not commit. Other monitors may have committed it.
-    public let uncommitted: UInt64?
-    public let osdMap: OSDMap?
+    package let uncommitted: UInt64?
+    package let osdMap: OSDMap?
     /// The newest timestamp in the osdmap, the monmap and the cluster log. Paxos versions have no timestamps.
-    public let lastChange: UTime?
+    package let lastChange: UTime?
 
-    public init(_ reader: any KeyValueReader) {
+    package init(_ reader: any KeyValueReader) {
         self.init(value: { (try? reader.value(of: $0)) ?? nil })
     }
 
-    public init(_ source: StoreSource) { self.init(value: source.value(of:)) }
+    package init(_ source: StoreSource) { self.init(value: source.value(of:)) }
 
     /// - Parameter value: returns a key's value, or nil if it is missing or unreadable.
     private init(value: (StoreKey) -> ByteBuffer?) {
@@ -48,7 +48,7 @@ public struct StoreProfile: Sendable {
     }
 
     /// The monitors in rank order, with their addresses.
-    public var members: [String] {
+    package var members: [String] {
         monMap.map { map in
             map.ranks.map {
                 "\($0) \(map.monitors[$0]?.publicAddresses.legacyOrFront.socket.hostDescription ?? "")"
@@ -59,5 +59,5 @@ public struct StoreProfile: Sendable {
 
 extension UTime {
     /// The time in UTC without fractional seconds, such as `2026-12-17T12:15:40`.
-    public var toTheSecond: String { String("\(self)".prefix(19)) }
+    package var toTheSecond: String { String("\(self)".prefix(19)) }
 }

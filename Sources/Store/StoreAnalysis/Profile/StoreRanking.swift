@@ -4,16 +4,16 @@ import MonitorStore
 import NIOCore
 
 /// Ranks the stores of one cluster to find the best one to recover from, and detects diverged histories.
-public struct StoreRanking {
-    public struct Entry {
-        public let source: StoreSource
-        public let profile: StoreProfile
+package struct StoreRanking {
+    package struct Entry {
+        package let source: StoreSource
+        package let profile: StoreProfile
         /// The oldest Paxos version at which this store differs from the best store, or nil if their common
         /// versions are equal.
-        public internal(set) var differsAt: UInt64?
+        package internal(set) var differsAt: UInt64?
 
         /// The reasons not to recover from this store, most serious first.
-        public var faults: [String] {
+        package var faults: [String] {
             var faults: [String] = []
             if profile.hasUnfinishedSync { faults.append("an unfinished sync from another monitor") }
             if profile.monMap == nil { faults.append("no readable monmap") }
@@ -31,9 +31,9 @@ public struct StoreRanking {
     }
 
     /// The stores, best first.
-    public private(set) var entries: [Entry]
+    package private(set) var entries: [Entry]
 
-    public init(_ sources: [StoreSource]) {
+    package init(_ sources: [StoreSource]) {
         entries = sources.map { Entry(source: $0, profile: StoreProfile($0)) }.sorted {
             Self.isBetter($0, $1)
         }
@@ -68,7 +68,7 @@ public struct StoreRanking {
     }
 
     /// The distinct fsids of the stores.
-    public var clusters: [CephUUID] {
+    package var clusters: [CephUUID] {
         var found: [CephUUID] = []
         for entry in entries {
             if let fsid = entry.profile.monMap?.fsid ?? entry.profile.osdMap?.fsid, !found.contains(fsid) {
@@ -79,7 +79,7 @@ public struct StoreRanking {
     }
 
     /// The distinct monmaps, each with the stores that contain it.
-    public var memberships: [(members: String, stores: [String])] {
+    package var memberships: [(members: String, stores: [String])] {
         var views: [(members: String, stores: [String])] = []
         for entry in entries {
             guard let map = entry.profile.monMap else { continue }
@@ -94,7 +94,7 @@ public struct StoreRanking {
     }
 
     /// A recommendation of the store to recover from, with the reason.
-    public var advice: String {
+    package var advice: String {
         guard let best = entries.first else { return "no store was given" }
         guard !best.isUnusable else {
             return "no monitor can start from any of these stores "

@@ -1,11 +1,11 @@
 import CephPlacement
 
 /// The newest map that an OSD has.
-public struct SeenMap: Sendable {
-    public let osd: Int32
-    public let map: OSDMap
+package struct SeenMap: Sendable {
+    package let osd: Int32
+    package let map: OSDMap
 
-    public init(osd: Int32, map: OSDMap) { (self.osd, self.map) = (osd, map) }
+    package init(osd: Int32, map: OSDMap) { (self.osd, self.map) = (osd, map) }
 }
 
 /// Two histories of one cluster: monitors were restarted from an old store, and OSDs know maps that these

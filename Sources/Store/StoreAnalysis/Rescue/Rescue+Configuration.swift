@@ -11,7 +11,7 @@ extension Rescue {
     }
 
     /// Keys of `config-key` that were in corrupt parts of the newest store, and that an older one still has.
-    public var filledKeys: [String] { fillings.map(\.key) }
+    package var filledKeys: [String] { fillings.map(\.key) }
 
     private var fillings: [(key: String, value: ByteBuffer)] {
         guard let newest = configuration, newest.isCorrupt else { return [] }
@@ -44,7 +44,7 @@ extension Rescue {
     }
 
     /// The keys of encrypted OSDs' disks that were found, by the OSDs' ids.
-    public var diskKeys: Set<String> {
+    package var diskKeys: Set<String> {
         let keys = (configuration?.keys(of: "mon_config_key") ?? []) + filledKeys
         return Set(
             keys.filter { $0.hasPrefix("dm-crypt/osd/") && $0.hasSuffix("/luks") }
@@ -61,7 +61,7 @@ extension StoreSource.Gap {
     }
 
     /// `between osdmap/7 and paxos/12`
-    public var location: String {
+    package var location: String {
         guard keys.isEmpty else {
             return keys.prefix(5).map(\.description).joined(separator: ", ") + (keys.count > 5 ? ", …" : "")
         }

@@ -12,13 +12,13 @@ extension Rescue {
 
     /// OSDs that were up in the newest map, and whose own maps are not among the inputs. They may have seen later
     /// maps, with pools that this store does not know.
-    public var unreadOSDs: [Int32] {
+    package var unreadOSDs: [Int32] {
         let read = readOSDs
         return osdMap.osdNumbers.filter { osdMap.isUp($0) && !read.contains($0) }
     }
 
     /// The hosts of ``unreadOSDs``, as far as old stores record them.
-    public var hostsOfUnreadOSDs: [String] {
+    package var hostsOfUnreadOSDs: [String] {
         let names = unreadOSDs.compactMap { osd in
             inputs.old.lazy.compactMap {
                 $0.record("osd_metadata", "\(osd)", as: DaemonMetadata.self)?["hostname"]
@@ -29,7 +29,7 @@ extension Rescue {
 
     /// Whether newer OSD maps may have been lost in corrupt parts of the stores, and OSDs that may have them
     /// were not read.
-    public var mayLackMaps: Bool {
+    package var mayLackMaps: Bool {
         let read = readOSDs
         let existing = osdMap.osdNumbers.filter(osdMap.exists)
         guard read.isEmpty || !read.isSuperset(of: existing) else { return false }
@@ -41,7 +41,7 @@ extension Rescue {
     }
 
     /// Whether OSDs may delete pools that nobody has removed.
-    public var mayLosePools: Bool { mayLackMaps || !unreadOSDs.isEmpty }
+    package var mayLosePools: Bool { mayLackMaps || !unreadOSDs.isEmpty }
 
     /// Finds the PGs that need the absent OSDs. If no OSD was read at all, none counts as absent.
     func findLastHolders() -> LastHolders {
@@ -63,7 +63,7 @@ extension Rescue {
     }
 
     /// The names of the encrypted OSDs whose disk key was not found.
-    public var lockedOSDs: [String] {
+    package var lockedOSDs: [String] {
         let lost = encryptedOSDs.subtracting(diskKeys)
         return osdMap.osdNumbers.filter { osdMap.exists($0) && lost.contains("\(osdMap.osdUUIDs[Int($0)])") }
             .map { "osd.\($0)" }

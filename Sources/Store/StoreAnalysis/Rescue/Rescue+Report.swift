@@ -3,17 +3,17 @@ import CephEncoding
 import MonitorStore
 
 /// Something that a rescued cluster lacks.
-public struct RescueLoss: Sendable {
-    public let what: String
+package struct RescueLoss: Sendable {
+    package let what: String
     /// The consequences of the loss, and the next step.
-    public let meaning: String
+    package let meaning: String
     /// The commands to run once the monitor is up.
-    public var commands: [String] = []
+    package var commands: [String] = []
 }
 
 extension Rescue {
     /// A line for each part of the state that was found: its name, its extent, its source.
-    public var findings: [(part: String, extent: String, source: String)] {
+    package var findings: [(part: String, extent: String, source: String)] {
         let map = osdMap
         var lines = [
             (
@@ -40,7 +40,7 @@ extension Rescue {
     }
 
     /// The losses, most serious first.
-    public var losses: [RescueLoss] {
+    package var losses: [RescueLoss] {
         lostMaps + unseenMaps + missingPGs + divergedMaps + lockedDisks + corruptConfiguration
             + corruptServices
             + missingConfiguration

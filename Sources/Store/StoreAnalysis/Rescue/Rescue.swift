@@ -6,47 +6,47 @@ import NIOCore
 
 /// Builds a store on which a monitor can start, after all monitors of a cluster were lost. It takes the newest OSD
 /// maps from any source, and the newest intact version of each other service from old stores and backups.
-public struct Rescue {
-    public struct Failure: Error, CustomStringConvertible {
-        public let description: String
+package struct Rescue {
+    package struct Failure: Error, CustomStringConvertible {
+        package let description: String
     }
 
     /// The sources from which the store is built.
-    public struct Inputs {
+    package struct Inputs {
         /// The stores that `ceph-objectstore-tool --op update-mon-db` collected.
-        public var maps: [StoreSource] = []
+        package var maps: [StoreSource] = []
         /// The newest map of each OSD that was read.
-        public var seen: [SeenMap] = []
+        package var seen: [SeenMap] = []
         /// Stores of monitors and backups, however old or corrupt.
-        public var old: [StoreSource] = []
-        public var keyrings: [KeyRing] = []
+        package var old: [StoreSource] = []
+        package var keyrings: [KeyRing] = []
         /// The monitors of the new cluster: names, with addresses where they are new or change.
-        public var members: [(name: String, address: String?)] = []
+        package var members: [(name: String, address: String?)] = []
 
-        public init() {}
+        package init() {}
     }
 
     let inputs: Inputs
     let osdMaps: OSDMapSource
-    public internal(set) var authKeys: RescuedAuth
-    public let services: [RescuedService]
+    package internal(set) var authKeys: RescuedAuth
+    package let services: [RescuedService]
     let filesystems: RescuedFilesystems
-    public private(set) var monMap: MonMap
+    package private(set) var monMap: MonMap
     /// Whether a monitor has an address that the cluster's daemons do not know.
-    public let hasNewAddress: Bool
+    package let hasNewAddress: Bool
     /// The store with the newest monmap; nil if there is none.
     let monMapSource: StoreSource?
     private(set) var lastHolders = LastHolders()
     /// Members of the lost cluster that will not be in the new one.
-    public let formerMonitors: [String]
-    public var osdMap: OSDMap { osdMaps.map }
-    public var osdEpochs: ClosedRange<UInt64> { osdMaps.first...osdMaps.last }
-    public var osdMapsFrom: String { osdMaps.newest.name }
+    package let formerMonitors: [String]
+    package var osdMap: OSDMap { osdMaps.map }
+    package var osdEpochs: ClosedRange<UInt64> { osdMaps.first...osdMaps.last }
+    package var osdMapsFrom: String { osdMaps.newest.name }
 
     /// The release whose encodings are written.
-    public var level: CephRelease { max(monMap.minMonRelease, osdMap.requireOSDRelease, .pacific) }
+    package var level: CephRelease { max(monMap.minMonRelease, osdMap.requireOSDRelease, .pacific) }
 
-    public init(_ inputs: Inputs) throws {
+    package init(_ inputs: Inputs) throws {
         self.inputs = inputs
         let collectedMaps = inputs.maps.compactMap(OSDMapSource.newestMap).map { SeenMap(osd: -1, map: $0) }
         guard let osdMaps = OSDMapSource(inputs.maps + inputs.old, seen: inputs.seen + collectedMaps) else {
@@ -84,11 +84,11 @@ public struct Rescue {
     }
 
     /// The key type that the cluster's monitors accept.
-    public var kindOfNewKeys: CryptoKey.Kind { monMap.ciphers.preferred }
+    package var kindOfNewKeys: CryptoKey.Kind { monMap.ciphers.preferred }
 
     /// Gives the administrator a key, if none was found.
     /// - Returns: whether a key was created.
-    public mutating func ensureAdministrator(_ key: CryptoKey) -> Bool { authKeys.ensureAdministrator(key) }
+    package mutating func ensureAdministrator(_ key: CryptoKey) -> Bool { authKeys.ensureAdministrator(key) }
 
     private static func knownMembers(_ source: StoreSource?) -> MonMap {
         guard let source, let version = source.intactVersions(of: "monmap")?.upperBound else {
@@ -132,7 +132,7 @@ public struct Rescue {
     }
 
     /// Writes everything into an empty store.
-    public func write(apply: (StoreTransaction) throws -> Void) throws {
+    package func write(apply: (StoreTransaction) throws -> Void) throws {
         try osdMaps.write(apply: apply)
         try apply(authKeys.transaction(level: level))
         for service in services {

@@ -4,22 +4,22 @@ import MonitorStore
 import NIOCore
 
 /// The auth database of a lost cluster: the newest one from an old store, completed with keys from keyrings.
-public struct RescuedAuth {
+package struct RescuedAuth {
     /// The auth database of the new store.
-    public private(set) var state: AuthFull
-    public private(set) var version: UInt64
+    package private(set) var state: AuthFull
+    package private(set) var version: UInt64
     /// The old store that provided the auth database; nil if no store has one.
     let source: StoreSource?
     /// Entities whose keys come from keyrings.
-    public private(set) var added: [AuthEntityName] = []
+    package private(set) var added: [AuthEntityName] = []
     /// Entities whose own keyring has a different key from the old auth database.
-    public private(set) var replaced: [AuthEntityName] = []
+    package private(set) var replaced: [AuthEntityName] = []
     /// Entities with a keyring whose key is not used, because nothing shows it to be the current one.
     private(set) var disputed: [AuthEntityName] = []
     /// Entities that are in keyrings, but not in the newest auth database. They may have been removed on purpose.
-    public private(set) var leftOut: [AuthEntityName] = []
+    package private(set) var leftOut: [AuthEntityName] = []
     /// Entities from keyrings without capabilities, which were given the defaults for their type.
-    public private(set) var guessed: [AuthEntityName] = []
+    package private(set) var guessed: [AuthEntityName] = []
 
     /// - Parameters:
     ///   - old: stores of monitors.

@@ -4,7 +4,7 @@ import MonitorStore
 import NIOCore
 
 /// A part of a cluster's state that only monitors keep, and the old store that has the newest intact version of it.
-public struct RescuedService: Sendable {
+package struct RescuedService: Sendable {
     /// A group of prefixes that must come from the same store.
     struct Kind: Sendable {
         /// The name shown in reports.
@@ -27,10 +27,10 @@ public struct RescuedService: Sendable {
 
     let kind: Kind
     /// The path of the old store.
-    public let source: String
+    package let source: String
     /// Version of the service; 0 if it has none.
-    public let version: UInt64
-    public var title: String { kind.title }
+    package let version: UInt64
+    package var title: String { kind.title }
 
     /// Nil if no old store has it.
     init?(_ kind: Kind, in sources: [StoreSource]) {

@@ -3,7 +3,7 @@ import MonitorStore
 extension StoreSource {
     /// Opens the store in a data directory. If its files are corrupt, everything that can be read is copied first.
     /// - Parameter scratch: an unused path for that copy, which must outlive the source.
-    public static func open(
+    package static func open(
         name: String, _ directory: MonitorDirectory, scratch: String
     ) throws -> StoreSource {
         do {
@@ -20,13 +20,13 @@ extension StoreSource {
 }
 
 /// A copy of the readable contents of a corrupt database.
-public struct SalvagedCopy {
-    public let store: SnapshotStore
-    public let gaps: [StoreSource.Gap]
+package struct SalvagedCopy {
+    package let store: SnapshotStore
+    package let gaps: [StoreSource.Gap]
     let mayBeOld: (StoreKey) -> Bool
 
     /// - Parameter scratch: an unused path for the copy, which must outlive this value.
-    public init(of database: String, at scratch: String) throws {
+    package init(of database: String, at scratch: String) throws {
         let salvaged = try SalvagedStore(path: database)
         let cursor = salvaged.makeCursor()
         let builder = try StoreEngine.leveldb.build(scratch)

@@ -4,23 +4,23 @@ import MonitorStore
 import NIOCore
 
 /// The readable contents of a store that may be corrupt. Lost values are recovered from its Paxos log if possible.
-public final class StoreSource {
+package final class StoreSource {
     /// A part of the files that cannot be read, and the keys between which it lies.
-    public struct Gap: Sendable {
-        public let reason: String
-        public let after: StoreKey?
-        public let before: StoreKey?
+    package struct Gap: Sendable {
+        package let reason: String
+        package let after: StoreKey?
+        package let before: StoreKey?
         /// For a part of a write-ahead log, the keys that were written there, as far as they can be read.
         var keys: [StoreKey] = []
 
-        public init(reason: String, after: StoreKey?, before: StoreKey?) {
+        package init(reason: String, after: StoreKey?, before: StoreKey?) {
             (self.reason, self.after, self.before) = (reason, after, before)
         }
     }
 
     /// The store's path, as shown in reports.
-    public let name: String
-    public let gaps: [Gap]
+    package let name: String
+    package let gaps: [Gap]
     private let reader: any KeyValueReader
     /// The unreadable parts, in database order.
     private var keysByPrefix: [String: [String]] = [:]
@@ -33,7 +33,7 @@ public final class StoreSource {
     /// - Parameters:
     ///   - reader: the readable contents of the store.
     ///   - gaps: the unreadable parts.
-    public init(
+    package init(
         name: String, _ reader: any KeyValueReader, gaps: [Gap] = [],
         mayBeOld: @escaping (StoreKey) -> Bool = { _ in false }
     ) throws {
@@ -46,12 +46,12 @@ public final class StoreSource {
     }
 
     /// Whether `ceph-objectstore-tool --op update-mon-db` made it, from OSDs.
-    public var isCollected: Bool {
+    package var isCollected: Bool {
         gaps.isEmpty && !keys(of: "osdmap").isEmpty && keys(of: "paxos").isEmpty && keys(of: "monmap").isEmpty
             && keys(of: "mkfs").isEmpty
     }
 
-    public var isCorrupt: Bool { !gaps.isEmpty }
+    package var isCorrupt: Bool { !gaps.isEmpty }
 
     /// Whether a key may have been in a lost part.
     func mayHide(_ prefix: String, _ key: String) -> Bool {
@@ -78,7 +78,7 @@ public final class StoreSource {
     }
 
     /// The value of a key; nil if there is none, or none that can be read.
-    public func value(of key: StoreKey) -> ByteBuffer? {
+    package func value(of key: StoreKey) -> ByteBuffer? {
         let stored = (try? reader.value(of: key)) ?? nil
         guard let log else { return stored }
         if stored != nil, !mayBeOld(key) { return stored }
@@ -95,14 +95,14 @@ public final class StoreSource {
     }
 
     /// The keys of a prefix that have values.
-    public func keys(of prefix: String) -> [String] { keysByPrefix[prefix] ?? [] }
+    package func keys(of prefix: String) -> [String] { keysByPrefix[prefix] ?? [] }
 
-    public func version(_ prefix: String, _ key: String) -> UInt64? {
+    package func version(_ prefix: String, _ key: String) -> UInt64? {
         value(of: StoreKey(prefix, key)).flatMap { try? CephDecoder.decode(UInt64.self, from: $0) }
     }
 
     /// The record at a key, if it exists and is intact.
-    public func record<Record: CephCodable>(_ prefix: String, _ key: String, as type: Record.Type) -> Record?
+    package func record<Record: CephCodable>(_ prefix: String, _ key: String, as type: Record.Type) -> Record?
     {
         value(of: StoreKey(prefix, key)).flatMap { try? CephDecoder.decode(type, from: $0) }
     }

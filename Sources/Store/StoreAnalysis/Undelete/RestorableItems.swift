@@ -5,26 +5,26 @@ import CephPlacement
 import MonitorStore
 
 /// Compares two states of a cluster, and finds what the later one lacks.
-public struct RestorableItems {
+package struct RestorableItems {
     /// The removed and changed items, in the order of ``RestorableItem/Kind``.
-    public let all: [RestorableItem]
+    package let all: [RestorableItem]
     /// The other differences, for which there are no commands: additions, states of daemons and irreversible changes.
-    public let otherChanges: [String]
+    package let otherChanges: [String]
     /// The parts that could not be compared, with the reasons.
-    public let problems: [String]
+    package let problems: [String]
     /// The cluster that both states belong to; nil if neither has a readable monmap.
     package let fsid: CephUUID?
 
     /// The reason why two states cannot be compared at all.
-    public struct Failure: Error, CustomStringConvertible {
-        public let description: String
+    package struct Failure: Error, CustomStringConvertible {
+        package let description: String
     }
 
     /// - Parameters:
     ///   - before: a store or backup of the cluster from before the loss.
     ///   - now: the state in which something is missing.
     /// - Throws: ``Failure`` if they belong to different clusters.
-    public init(before: any KeyValueReader, now: any KeyValueReader) throws {
+    package init(before: any KeyValueReader, now: any KeyValueReader) throws {
         let (before, now) = (ClusterState(before), ClusterState(now))
         if let was = before.fsid, let present = now.fsid, was != present {
             throw Failure(
@@ -71,7 +71,7 @@ public struct RestorableItems {
     }
 
     /// The items with this name, or the items that belong to it.
-    public func named(_ words: [String]) -> [RestorableItem] {
+    package func named(_ words: [String]) -> [RestorableItem] {
         let exact = all.filter { $0.words == words }
         return exact.isEmpty ? all.filter { $0.isNamed(words) } : exact
     }

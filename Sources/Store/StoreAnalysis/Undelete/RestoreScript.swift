@@ -3,12 +3,12 @@ import CephEncoding
 import NIOCore
 
 /// The commands that restore an item, for pasting into a shell.
-public struct RestoreScript: Hashable, Sendable {
+package struct RestoreScript: Hashable, Sendable {
     /// Binary input, which must be passed in a file.
-    public struct File: Hashable, Sendable {
+    package struct File: Hashable, Sendable {
         /// The preferred file name.
-        public let name: String
-        public let bytes: ByteBuffer
+        package let name: String
+        package let bytes: ByteBuffer
     }
 
     enum Input: Hashable, Sendable {
@@ -49,7 +49,7 @@ public struct RestoreScript: Hashable, Sendable {
     mutating func append(_ other: RestoreScript) { steps += other.steps }
 
     /// Whether it changes anything, and is not only comments.
-    public var hasCommands: Bool {
+    package var hasCommands: Bool {
         steps.contains { if case .remark = $0 { false } else { true } }
     }
 
@@ -69,7 +69,7 @@ public struct RestoreScript: Hashable, Sendable {
     /// - Parameters:
     ///   - freePath: makes a path for a file that one of the commands writes.
     ///   - write: writes a file that the commands read, and returns its path.
-    public func text(
+    package func text(
         freePath: (String) -> String, write: (File) throws -> String
     ) rethrows -> String {
         var text = ""

@@ -38,7 +38,7 @@ extension Monitor {
 }
 
 extension CommandValue: ExpressibleByStringLiteral {
-    public init(stringLiteral text: String) { self = .string(text) }
+    package init(stringLiteral text: String) { self = .string(text) }
 }
 
 /// A monitor with pools, and simulated MDS daemons.

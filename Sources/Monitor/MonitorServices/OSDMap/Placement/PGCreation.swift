@@ -178,7 +178,7 @@ final class PGCreation: OSDMapComponent {
 
 extension CreatingPGs {
     /// Whether a pool still has PGs to create.
-    public func isCreating(_ pool: Int64) -> Bool {
+    package func isCreating(_ pool: Int64) -> Bool {
         queue.contains(pool) || pgs.contains { $0.key.pool == pool }
     }
 
