@@ -124,7 +124,7 @@ package final class QuorumMember {
         let terms = QuorumTerms(
             features: .all(of: monmap.level),
             monFeatures: .supported(by: monmap.level).union(monmap.requiredFeatures), release: monmap.level,
-            reach: quorumState.terms.reach)
+            newestRelease: quorumState.terms.newestRelease)
         enter(ElectionOutcome(leader: rank, quorum: [rank], terms: terms))
         paxos.state = .active
     }

@@ -26,8 +26,8 @@ extension Monitor {
             commands = commands.matching(release, extras)
         }
         // Stored options were validated against the previous version's tables.
-        if tolerated !== toleratedOptions, service(ConfigService.self).lastCommitted > 0 {
-            do { try service(ConfigService.self).reload() } catch {
+        if tolerated !== toleratedOptions, services.config.lastCommitted > 0 {
+            do { try services.config.reload() } catch {
                 fail("cannot read the configuration database: \(error)")
             }
         }
@@ -45,13 +45,13 @@ extension Monitor {
     /// The newest version of the cluster's release that a ceph-mon or a manager runs. Upgrades begin with these
     /// daemons.
     var versionOfCephDaemons: ProgramVersion? {
-        let managers = (try? inventory.managers())?.daemons.compactMap(\.metadata) ?? []
+        let managers = (try? services.managers.census())?.daemons.compactMap(\.metadata) ?? []
         return newest(in: reportedMonitorMetadata.filter { $0[MonitorProgram.metadataKey] == nil } + managers)
     }
 
     /// Upstream 19.2 does not scrub `nvmeofgw`, but earlier versions of swift-ceph-mon stored an empty gateway map at that release.
     package var prefixesUnknownToPeers: Set<String> {
-        let gateways = service(NVMeofService.self)
+        let gateways = services.gateways
         guard release < .tentacle, gateways.lastCommitted > 0, gateways.map.groups.isEmpty else { return [] }
         let isUnknown = reportedMonitorMetadata.contains {
             $0[MonitorProgram.metadataKey] == nil

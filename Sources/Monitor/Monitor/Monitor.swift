@@ -67,11 +67,11 @@ package final class Monitor {
         didSet { cachedCommandDescriptions = nil }
     }
     private var cachedCommandDescriptions: ByteBuffer?
-    /// The cache of large command replies.
-    package let documents = Documents()
 
     // Services.
-    private(set) lazy var serviceSet = ServiceSet(monitor: self)
+    private(set) lazy var serviceHost = ServiceHost(monitor: self)
+    package private(set) lazy var services = serviceHost.makeServices(adding: moreServices)
+    private var moreServices: [any PaxosService] = []
     private(set) lazy var proposer = ServiceProposer(monitor: self)
     private(set) lazy var clusterLogWriter = ClusterLogWriter(monitor: self)
     /// The session with the active manager.
@@ -85,7 +85,7 @@ package final class Monitor {
     package init(
         name: String, monmap: MonMap, environment: any Environment,
         options: MonitorOptions = MonitorOptions(),
-        moreServices: (Monitor) -> [any PaxosService] = { _ in [] }
+        moreServices: (ServiceContext) -> [any PaxosService] = { _ in [] }
     ) {
         self.name = name
         initialMonMap = monmap
@@ -97,11 +97,9 @@ package final class Monitor {
         self.options.identity.name = AuthEntityName(.mon, name)
         commands = CommandRegistry.ofMonitor[self.options.level]
         operations = OperationTracker(environment: environment, limits: .init(self.options))
-        let more = moreServices(self)
-        serviceSet.create(adding: more)
-        member.servicePrefixes = services.map(\.name)
-        member.leadsAlone = environment is SandboxEnvironment
-        for service in more { commands.add(type(of: service).commands) }
+        self.moreServices = moreServices(serviceHost.context)
+        member.servicePrefixes = services.all.map(\.name)
+        for service in self.moreServices { commands.add(type(of: service).commands) }
     }
 
     deinit { member.detach() }
@@ -122,7 +120,7 @@ package final class Monitor {
     }
 
     private func loadMaps() throws {
-        try member.loadCommitted(serviceSet.load)
+        try member.loadCommitted(services.load)
         chooseVersion()
     }
 
@@ -155,7 +153,7 @@ package final class Monitor {
         operations.stop()
         tickTimer.cancel()
         manager.shutDown()
-        for service in services { service.shutDown() }
+        for service in services.all { service.shutDown() }
         gate.wakeQuorumWaiters(.cancelled)
     }
 
@@ -171,7 +169,7 @@ package final class Monitor {
     private func tick() {
         member.tick()
         sessionTable.tick()
-        serviceSet.tickWhenActive()
+        serviceHost.tickWhenActive()
         guard isInQuorum else { return }
         turns.begin(.step("the tick", of: "the monitor"))
         MonitorMetadataStore(monitor: self).proposeFingerprintIfMissing()

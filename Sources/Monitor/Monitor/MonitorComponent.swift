@@ -1,6 +1,5 @@
 import CephCluster
 import Consensus
-import MonitorServices
 
 /// A part of a ``Monitor`` with one job.
 ///

@@ -4,7 +4,6 @@ import CephMessages
 import Consensus
 import Dispatch
 import Monitor
-import MonitorServices
 import MonitorStore
 import NIOCore
 import NIOPosix

@@ -172,15 +172,15 @@ package final class MonitorDaemon: @unchecked Sendable {
         monitor.sessionLimit = descriptors.sockets.peers
         monitor.installedVersion = DeclinedRelease(configuration: configuration).versionToFollow(from: monmap)
         environment.transactionDump = openTransactionDump()
-        let auth = monitor.service(AuthService.self)
+        let auth = monitor.services.auth
         auth.keyring = configuration.monitorKeyring
         auth.prefersKeyring = configuration.commandLine.prefersKeyring
         auth.onKeysChanged = { snapshot.update($0) }
         if store.counters.engine == .leveldb {
-            monitor.service(HealthService.self).levelDBStore = LevelDBStoreNote(
+            monitor.services.health.levelDBStore = LevelDBStoreNote(
                 dataDirectory: configuration.dataDirectory, replacedRelease: configuration.replacedRelease)
         }
-        monitor.service(OSDMapService.self).onRequirementsChanged = { [weak self] features in
+        monitor.services.osdMaps.onRequirementsChanged = { [weak self] features in
             snapshot.requiredFeatures = features
             self?.network?.messenger?.require(features)
         }
@@ -188,7 +188,7 @@ package final class MonitorDaemon: @unchecked Sendable {
             log.adopt(monitor.options)
             // The changed requirements apply to new connections.
             let policy = AuthPolicy(options: monitor.options)
-            monitor.service(AuthService.self).policy = policy
+            monitor.services.auth.policy = policy
             snapshot.adopt(policy)
             self?.network?.messenger?.adopt(policy)
             self?.managerLink?.adopt(policy)

@@ -2,7 +2,6 @@ import CephEncoding
 import CephMessages
 import Consensus
 import Monitor
-import MonitorServices
 import NIOCore
 import SeededRandom
 
@@ -48,7 +47,7 @@ final class SimulatedClient {
     private func authenticate(at process: SimulatedProcess) {
         process.run { [checker = simulation.checker] in
             process.monitor.turn {
-                process.monitor.service(AuthService.self).allocateGlobalID { [host = process.host] id in
+                process.monitor.services.auth.allocateGlobalID { [host = process.host] id in
                     if let id { checker?.issued(globalID: id, by: host) }
                 }
             }

@@ -3,7 +3,6 @@ import CephMessages
 import CephPlacement
 import Consensus
 import Monitor
-import MonitorServices
 import NIOCore
 
 /// An OSD as the monitors see it: it boots, watches its peers, and reports those whose heartbeats are
@@ -43,7 +42,7 @@ final class SimulatedOSD {
             lastHeard[peer.number] = now
         }
         guard let process = sites.monitor(ofSite: site) else { return }
-        let map = process.monitor.service(OSDMapService.self).map
+        let map = process.monitor.services.osdMaps.map
         guard map.isUp(number) else { return send(boot(map), process) }
         for peer in sites.osds where peer !== self && map.isUp(peer.number) {
             let silence = now - (lastHeard[peer.number] ?? now)

@@ -3,7 +3,6 @@ import CephEncoding
 import CephMessages
 import Consensus
 import Monitor
-import MonitorServices
 import MonitorStore
 import NIOCore
 import SeededRandom

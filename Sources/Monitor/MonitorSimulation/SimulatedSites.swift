@@ -3,7 +3,6 @@ import CephMessages
 import CephPlacement
 import Consensus
 import Monitor
-import MonitorServices
 import NIOCore
 
 /// The parts of a stretch cluster besides its monitors: two sites with OSDs and their data, and a manager.
@@ -50,7 +49,7 @@ final class SimulatedSites {
     }
 
     /// The leader's osdmap.
-    var map: OSDMap? { leader?.monitor.service(OSDMapService.self).map }
+    var map: OSDMap? { leader?.monitor.services.osdMaps.map }
 
     private func heartbeat() {
         guard !isStopped else { return }

@@ -3,7 +3,6 @@ import CephCommon
 import CephEncoding
 import Consensus
 import Monitor
-import MonitorServices
 
 /// The data of the status page, as JSON: one monitor's view of its cluster, with or without a quorum.
 ///
@@ -32,8 +31,8 @@ package struct ClusterOverview {
     ///   - events: the picture of the current log; nil to build it here.
     package init(of monitor: Monitor, osds: OSDPicture? = nil, events: EventPicture? = nil) {
         self.monitor = monitor
-        self.osds = osds ?? OSDPicture(monitor.service(OSDMapService.self).map)
-        self.events = events ?? EventPicture(monitor.service(LogService.self))
+        self.osds = osds ?? OSDPicture(monitor.services.osdMaps.map)
+        self.events = events ?? EventPicture(monitor.services.log)
     }
 
     package var json: [UInt8] {
@@ -64,7 +63,7 @@ package struct ClusterOverview {
     }
 
     private func dumpHealth(to page: inout CephFormatter) {
-        let report = monitor.service(HealthService.self).report
+        let report = monitor.services.health.report
         page.object("health") { health in
             health.stream("status", report.status)
             health.array("checks") { list in
@@ -125,11 +124,11 @@ package struct ClusterOverview {
     }
 
     private func dumpPlacementGroups(to page: inout CephFormatter) {
-        page.object("pgmap") { monitor.service(MgrStatService.self).digest.dumpSummary(to: &$0) }
+        page.object("pgmap") { monitor.services.managerStats.digest.dumpSummary(to: &$0) }
     }
 
     private func dumpPools(to page: inout CephFormatter) {
-        let map = monitor.service(OSDMapService.self).map
+        let map = monitor.services.osdMaps.map
         page.array("pools") { list in
             for (id, pool) in map.pools {
                 list.object("pool") {

@@ -18,7 +18,7 @@ import Testing
 
     @Test func `A new cluster has the bootstrap keys, and they survive a restart`() throws {
         let (monitor, environment) = try RecordedAnswers.newMonitor()
-        let service = monitor.service(AuthService.self)
+        let service = monitor.services.auth
         let names = service.state.keys.secrets.map { "\($0.key)" }
         let daemons = ["mds", "mgr", "osd", "rbd", "rbd-mirror", "rgw"]
         #expect(names == ["client.admin"] + daemons.map { "client.bootstrap-\($0)" })
@@ -28,7 +28,7 @@ import Testing
         let keys = service.state.keys
         monitor.shutDown()
         let second = try TestEnvironment.start(environment)
-        #expect(second.service(AuthService.self).state.keys.secrets == keys.secrets)
+        #expect(second.services.auth.state.keys.secrets == keys.secrets)
         #expect(keys.secrets.count == 6)
     }
 
@@ -39,7 +39,7 @@ import Testing
         var ids: Set<UInt64> = []
         for _ in 0..<1000 {
             monitor.turn {
-                monitor.service(AuthService.self).allocateGlobalID { if let id = $0 { ids.insert(id) } }
+                monitor.services.auth.allocateGlobalID { if let id = $0 { ids.insert(id) } }
             }
             try environment.completeWrites()
         }
@@ -48,7 +48,7 @@ import Testing
 
     @Test func `Spare global ids are exclusive, and stay within the committed range`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
-        let service = monitor.service(AuthService.self)
+        let service = monitor.services.auth
         var ids: [UInt64] = []
         for _ in 0..<3 {
             monitor.turn { service.allocateGlobalID { if let id = $0 { ids.append(id) } } }
@@ -62,7 +62,7 @@ import Testing
 
     @Test func `Invalid capabilities are reported`() throws {
         let (monitor, _) = try RecordedAnswers.newMonitor()
-        let service = monitor.service(AuthService.self)
+        let service = monitor.services.auth
         #expect(service.healthChecks().isEmpty)
         let keyring =
             "[client.z]\n\tkey = AQCHAABlAAAAABAAAQIDBAUGBwgJCgsMDQ4PEA==\n\tcaps mon = \"bad caps\"\n"
@@ -74,7 +74,7 @@ import Testing
 
     @Test func `a monitor's own keyring supplies the monitor key if it is configured to`() throws {
         let (monitor, _) = try RecordedAnswers.newMonitor()
-        let service = monitor.service(AuthService.self)
+        let service = monitor.services.auth
         func keyring(_ key: String) -> String { "[mon.]\n\tkey = \(key)\n\tcaps mon = \"allow *\"\n" }
         let (clusters, own) = (
             keyring("AQCHAABlAAAAABAAAQIDBAUGBwgJCgsMDQ4PEA=="),

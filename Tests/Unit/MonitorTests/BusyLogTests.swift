@@ -7,7 +7,7 @@ import Testing
 @Suite struct BusyLogTests {
     @Test func `a few log lines wait to be batched, and many are committed at once`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
-        let log = monitor.service(LogService.self)
+        let log = monitor.services.log
         _ = try monitor.ask("log", ["logtext": .strings(["first"])])
         try environment.advance(by: .seconds(10))
         let version = log.lastCommitted

@@ -22,7 +22,7 @@ import Testing
 
     private static func kind(of name: String, _ monitor: Monitor) -> CryptoKey.Kind? {
         guard let entity = AuthEntityName(name) else { return nil }
-        return monitor.service(AuthService.self).state.keys.secrets[entity]?.key.kind
+        return monitor.services.auth.state.keys.secrets[entity]?.key.kind
     }
 
     @Test func `new keys have the preferred cipher, or the one that the command names`() throws {
@@ -53,12 +53,12 @@ import Testing
         let (monitor, _) = try RecordedAnswers.newMonitor()
         #expect(try monitor.ask("auth get-or-create", ["entity": .string("client.x")]).code == 0)
         #expect(Self.kind(of: "client.x", monitor) == .aes)
-        #expect(monitor.service(AuthService.self).healthChecks().isEmpty)
+        #expect(monitor.services.auth.healthChecks().isEmpty)
     }
 
     @Test func `weak keys, and settings that allow them, are reported`() throws {
         let (monitor, _) = try Self.cluster(CipherSettings())
-        let service = monitor.service(AuthService.self)
+        let service = monitor.services.auth
         #expect(
             try monitor.ask("auth add", ["entity": .string("osd.7"), "key_type": .string("aes")]).code == 0)
         let checks = service.weakCiphers(of: service.state.keys).checks
@@ -77,7 +77,7 @@ import Testing
     @Test func `a pending key replaces the old key once a client has used it`() throws {
         let (monitor, environment) = try Self.cluster(.strict)
         monitor.uncommittedMonMap.minMonRelease = .tentacle
-        let service = monitor.service(AuthService.self)
+        let service = monitor.services.auth
         let name = AuthEntityName(.client, "x")
         let entity = ["entity": CommandValue.string("client.x")]
         #expect(try monitor.ask("auth get-or-create-pending", entity).code == -2)
@@ -109,7 +109,7 @@ import Testing
 
     @Test func `a pending key replaces the old key when an open session renews its ticket with it`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster(release: .tentacle)
-        let (service, name) = (monitor.service(AuthService.self), AuthEntityName(.client, "x"))
+        let (service, name) = (monitor.services.auth, AuthEntityName(.client, "x"))
         let caps = CommandValue.strings(["mon", "allow r"])
         try #require(try monitor.ask("auth get-or-create", ["entity": "client.x", "caps": caps]).code == 0)
         try #require(try monitor.ask("auth get-or-create-pending", ["entity": "client.x"]).code == 0)
@@ -141,7 +141,7 @@ import Testing
     @Test func `wiping regenerates the service keys, and keeps the monitors' own`() throws {
         let (monitor, _) = try Self.cluster(.strict)
         monitor.uncommittedMonMap.minMonRelease = .tentacle
-        let service = monitor.service(AuthService.self)
+        let service = monitor.services.auth
         let old = service.state.keys.rotatingSecrets
         #expect(try monitor.ask("auth wipe-rotating-service-keys").code == 0)
         let new = service.state.keys.rotatingSecrets
@@ -155,7 +155,7 @@ import Testing
     @Test func `the monitors' key is rotated although it is only in their keyring files`() throws {
         let (monitor, environment) = try Self.cluster(.strict)
         monitor.uncommittedMonMap.minMonRelease = .tentacle
-        let service = monitor.service(AuthService.self)
+        let service = monitor.services.auth
         let name = AuthEntityName(.mon)
         let old = try #require(service.keyring.keys[name])
         let reply = try monitor.ask("auth rotate", ["entity": "mon.", "key_type": "aes256k"])
@@ -164,7 +164,7 @@ import Testing
         #expect(new.key.kind == .aes256k && new.caps == old.caps)
         #expect(service.keyServer?.monitorsKey?.secret == new.key.secret)
         monitor.shutDown()
-        let restarted = try TestEnvironment.start(environment).service(AuthService.self)
+        let restarted = try TestEnvironment.start(environment).services.auth
         #expect(restarted.state.keys.secrets[name]?.key.secret == new.key.secret)
     }
 }

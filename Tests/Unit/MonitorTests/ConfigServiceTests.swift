@@ -95,7 +95,7 @@ import Testing
 
     @Test func `A reset that changes nothing does not describe the next change`() throws {
         let (monitor, _) = try TestEnvironment.newCluster()
-        let version = Int64(monitor.service(ConfigService.self).lastCommitted)
+        let version = Int64(monitor.services.config.lastCommitted)
         #expect(try monitor.ask("config reset", ["num": .int(version)]).code == 0)
         #expect(
             try monitor.ask("config set", ["who": "osd", "name": "osd_max_backfills", "value": "2"]).code == 0
@@ -109,7 +109,7 @@ import Testing
         let (monitor, environment) = try TestEnvironment.newCluster()
         let session = Session(connection: ConnectionID(7), name: EntityName(.client, 7))
         session.caps = .allowAll
-        let version = Int64(monitor.service(ConfigService.self).lastCommitted)
+        let version = Int64(monitor.services.config.lastCommitted)
         var codes: [Int32] = []
         monitor.turn {
             for command in [
@@ -157,7 +157,7 @@ import Testing
         try environment.memory.apply(transaction)
         let second = try TestEnvironment.start(environment)
         try environment.advance(by: .seconds(10))
-        let keys = second.service(KeyValueService.self)
+        let keys = second.services.keyValues
         #expect(try keys.storedValue("config/mon_mds_blacklist_interval") == nil)
         #expect(try !keys.stored(beginningWith: "config/").isEmpty)
     }

@@ -23,7 +23,7 @@ import Testing
             #expect(try world.monitor.ask(json: command).code == 0, "\(command)")
         }
         let pool = try #require(world.map.pool(named: "next"))
-        let creating = world.monitor.service(OSDMapService.self).pgCreation.creating
+        let creating = world.monitor.services.osdMaps.pgCreation.creating
         #expect(creating.pgs.count { $0.key.pool == pool } == 4)
     }
 
@@ -32,7 +32,7 @@ import Testing
         _ = try world.monitor.ask("osd pool create", ["pool": .string("p"), "pg_num": .int(1)])
         let pg = PGID(pool: try #require(world.map.pool(named: "p")), seed: 0)
         try world.tell(MOSDPGCreated(pgid: pg), from: world.osd(0))
-        let service = world.monitor.service(OSDMapService.self)
+        let service = world.monitor.services.osdMaps
         world.monitor.execute(
             CommandArguments(
                 prefix: "osd force-create-pg",

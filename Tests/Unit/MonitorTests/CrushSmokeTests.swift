@@ -34,9 +34,9 @@ import Testing
     }
 
     private func set(_ crush: CrushMap) throws -> (code: Int32, status: String) {
-        let before = monitor.service(OSDMapService.self).map.epoch
+        let before = monitor.services.osdMaps.map.epoch
         let answer = try monitor.ask("osd setcrushmap", input: CephEncoder.encode(crush))
-        #expect((monitor.service(OSDMapService.self).map.epoch > before) == (answer.code == 0))
+        #expect((monitor.services.osdMaps.map.epoch > before) == (answer.code == 0))
         return (answer.code, answer.status)
     }
 
@@ -77,7 +77,7 @@ import Testing
         try #require(made.code == 0, "\(made.status)")
         let grown = try monitor.ask("osd pool set", ["pool": "p", "var": "size", "val": "4"])
         #expect(grown.code == -110, "\(grown.status)")
-        #expect(monitor.service(OSDMapService.self).map.pools.values.map(\.size) == [3])
+        #expect(monitor.services.osdMaps.map.pools.values.map(\.size) == [3])
     }
 
     @Test func `no pool is created on a broken hierarchy that was accepted earlier`() throws {

@@ -38,7 +38,7 @@ import Testing
     @Test func `the incremental for a failure names no PG without a pg_temp`() throws {
         try #require(try world.monitor.ask("osd down", ["ids": .strings(["2"])]).code == 0)
         let stored = try #require(
-            try world.monitor.service(OSDMapService.self).value(UInt64(world.map.epoch)))
+            try world.monitor.services.osdMaps.value(UInt64(world.map.epoch)))
         #expect(try OSDMap.Incremental.decode(from: stored).newPGTemp.isEmpty)
     }
 

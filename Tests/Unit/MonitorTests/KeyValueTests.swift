@@ -73,14 +73,14 @@ import Testing
     @Test(arguments: ["last_committed", "first_committed", "format_version", "full_latest", "7", "full_7"])
     func `A key may have a name that means something elsewhere in the store`(_ name: String) throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
-        let version = monitor.service(KeyValueService.self).lastCommitted
+        let version = monitor.services.keyValues.lastCommitted
         for value in ["x", "", "12345678"] {
             #expect(
                 try monitor.ask("config-key set", ["key": .string(name), "val": .string(value)]).code == 0)
             #expect(
                 try monitor.ask("config-key get", ["key": .string(name)]).output == ByteBuffer(string: value))
         }
-        #expect(monitor.isLeader && monitor.service(KeyValueService.self).lastCommitted == version + 3)
+        #expect(monitor.isLeader && monitor.services.keyValues.lastCommitted == version + 3)
         monitor.shutDown()
         let again = try TestEnvironment.start(environment)
         #expect(

@@ -11,7 +11,7 @@ import Testing
     @Test(arguments: [CephRelease.pacific, .tentacle])
     func `lines are found by the version that added them`(_ release: CephRelease) throws {
         let (monitor, environment) = try TestEnvironment.newCluster(release: release)
-        let log = monitor.service(LogService.self)
+        let log = monitor.services.log
         func write(_ text: String) throws {
             _ = try monitor.ask("log", ["logtext": .strings([text])])
             try environment.advance(by: .seconds(5))

@@ -29,7 +29,7 @@ import Testing
         ["id": .string(name), "pool": "rbd", "group": "g"]
     }
 
-    private var service: NVMeofService { monitor.service() }
+    private var service: NVMeofService { monitor.services.gateways }
     private var gateways: CephMap<String, NVMeofGateway> {
         service.map.groups[PlayedGateway.key]?.gateways ?? [:]
     }
@@ -77,7 +77,7 @@ import Testing
         let map = service.map
         monitor.shutDown()
         let restarted = try TestEnvironment.start(environment)
-        #expect(restarted.service(NVMeofService.self).map.groups == map.groups)
+        #expect(restarted.services.gateways.map.groups == map.groups)
     }
 
     @Test(arguments: [true, false])

@@ -36,7 +36,7 @@ import Testing
 
         /// Puts every OSD on a host of its own.
         private func place(_ osds: Int32) throws {
-            let service = monitor.service(OSDMapService.self)
+            let service = monitor.services.osdMaps
             var crush = try service.pendingCrush()
             for osd in 0..<osds {
                 try crush.insertItem(
@@ -46,7 +46,7 @@ import Testing
             _ = try monitor.ask("osd set", ["key": .string("nobackfill")])
         }
 
-        var map: OSDMap { monitor.service(OSDMapService.self).map }
+        var map: OSDMap { monitor.services.osdMaps.map }
 
         static func uuid(_ osd: Int32) -> CephUUID { CephUUID(high: 0x11, low: UInt64(osd) + 1) }
 
@@ -246,7 +246,7 @@ import Testing
         for seed in 0..<8 as Range<UInt32> {
             try world.tell(MOSDPGCreated(pgid: PGID(pool: pool, seed: seed)), from: world.osd(0))
         }
-        #expect(world.monitor.service(OSDMapService.self).pgCreation.creating.pgs.isEmpty)
+        #expect(world.monitor.services.osdMaps.pgCreation.creating.pgs.isEmpty)
     }
 
     @Test func `subscribers get every epoch`() throws {
@@ -328,7 +328,7 @@ import Testing
 
     @Test func `older clients all get a new map in the same older encoding`() throws {
         let (monitor, _) = try OSDMapCluster.pacificRich()
-        var message = try monitor.service(OSDMapService.self).publisher.buildLatestFullMap()
+        var message = try monitor.services.osdMaps.publisher.buildLatestFullMap()
         let alone = message.encodedPayload(features: .nautilus).front
         #expect(alone != message.encodedPayload(features: .all).front)
         message.forms = OSDMapForms()
@@ -353,7 +353,7 @@ import Testing
                 CommandArguments(prefix: "osd blocklist", ["blocklistop": "rm", "addr": .string(text)]),
                 session: world.osd(0)
             ) { _ in }
-            world.monitor.service(OSDMapService.self)
+            world.monitor.services.osdMaps
                 .blocklist(address, until: world.environment.now.advanced(by: .seconds(100)))
         }
         try world.environment.advance(by: .seconds(2))

@@ -24,13 +24,13 @@ import Testing
         _ = try world.monitor.ask("osd out", ["ids": .strings(["2"])])
         for osd in 0..<3 as Range<Int32> { try beacon(world, from: osd) }
         let last = world.map.epoch
-        #expect(world.monitor.service(OSDMapService.self).history.minLastEpochClean == last)
+        #expect(world.monitor.services.osdMaps.history.minLastEpochClean == last)
         _ = try world.monitor.ask("osd down", ["ids": .strings(["2"])])
         _ = try world.monitor.ask(
             "osd purge-actual", ["id": .int(2), "yes_i_really_mean_it": .bool(true)])
         #expect(!world.map.exists(2))
         for osd in 0..<2 as Range<Int32> { try beacon(world, from: osd) }
-        #expect(world.monitor.service(OSDMapService.self).history.minLastEpochClean == world.map.epoch)
+        #expect(world.monitor.services.osdMaps.history.minLastEpochClean == world.map.epoch)
     }
 
     @Test func `an OSD that is out but runs still needs its maps`() throws {
@@ -39,7 +39,7 @@ import Testing
         let seen = world.map.epoch
         _ = try world.monitor.ask("osd out", ["ids": .strings(["2"])])
         for osd in 0..<2 as Range<Int32> { try beacon(world, from: osd) }
-        #expect(world.monitor.service(OSDMapService.self).history.minLastEpochClean == seen)
+        #expect(world.monitor.services.osdMaps.history.minLastEpochClean == seen)
     }
 
     @Test func `merged PGs do not hold back trimming`() {

@@ -47,7 +47,7 @@ import Testing
 
     @Test func `an OSD with a different map for an epoch that no OSD has fetched gets no full map`() throws {
         let world = try World(osds: 2)
-        let service = world.monitor.service(OSDMapService.self)
+        let service = world.monitor.services.osdMaps
         let epoch = world.map.epoch
         // Simulate a restart from an old copy of the store, which the cluster has since diverged from.
         service.storeGuard = StaleStoreGuard(service: service)

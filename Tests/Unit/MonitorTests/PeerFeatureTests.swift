@@ -49,7 +49,7 @@ import Testing
 
     @Test func `new clients must have the features that the map uses`() throws {
         let world = try World(osds: 3, release: .tentacle)
-        let service = world.monitor.service(OSDMapService.self)
+        let service = world.monitor.services.osdMaps
         var asked: [EntityType: CephFeatures] = [:]
         service.onRequirementsChanged = { asked = $0 }
         #expect(service.requirements[.client]?.contains(.serverReef) == false)

@@ -16,7 +16,7 @@ import Testing
             "mon_osdmap_full_prune_txsize": "20", "paxos_service_trim_min": "1",
         ])
         let (monitor, environment) = try TestEnvironment.newCluster(options: options, release: .reef)
-        let service = monitor.service(OSDMapService.self)
+        let service = monitor.services.osdMaps
         func change(_ count: Int) throws {
             for number in 0..<count {
                 _ = try monitor.ask("osd \(number % 2 == 0 ? "set" : "unset")", ["key": .string("noup")])

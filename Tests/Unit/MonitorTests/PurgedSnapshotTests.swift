@@ -11,7 +11,7 @@ import Testing
 @Suite struct PurgedSnapshotTests {
     @Test func `snapshots on both sides of a recorded range are purged in one epoch`() throws {
         let world = try OSDMapMessageTests.World(osds: 2)
-        let service = world.monitor.service(OSDMapService.self)
+        let service = world.monitor.services.osdMaps
         _ = try world.monitor.ask("osd pool create", ["pool": "p", "pg_num": .int(1)])
         let pool = try #require(world.map.pool(named: "p"))
         try world.tell(MRemoveSnaps(snaps: [Int32(pool): [2, 3, 4]]), from: world.osd(0))

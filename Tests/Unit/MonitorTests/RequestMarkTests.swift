@@ -98,7 +98,7 @@ import Testing
             [Idle(context: $0, name: "idle")]
         }
         monitor.member.leadOffline()
-        let service = monitor.service(Idle.self)
+        let service = try #require(monitor.services.all.last)
         (service.lastCommitted, service.hasPending) = (1, true)
         service.marks = [RequestMark(monitor: "b", number: 1, reply: CommandReply(status: "done"))]
         service.proposeNow()

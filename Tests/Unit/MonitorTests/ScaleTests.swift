@@ -12,7 +12,7 @@ import Testing
 /// Counts the work of the monitor's thread, the epochs and the queued bytes at one size and at ten times that size.
 @Suite struct ScaleTests {
     private let world: OSDMapMessageTests.World
-    private var service: OSDMapService { world.monitor.service(OSDMapService.self) }
+    private var service: OSDMapService { world.monitor.services.osdMaps }
 
     init() throws {
         world = try OSDMapMessageTests.World(osds: 3, settings: ["mon_max_pg_per_osd": "10000"])

@@ -31,7 +31,7 @@ import Testing
 
     private func result(_ id: String) throws -> AuthResult {
         let name = AuthEntityName(.client, id)
-        let auth = try #require(monitor.service(AuthService.self).auth(of: name))
+        let auth = try #require(monitor.services.auth.auth(of: name))
         return AuthResult(
             entityName: name, globalID: 4100, sessionKey: auth.key,
             capabilities: auth.caps["mon"] ?? ByteBuffer(),
@@ -113,7 +113,7 @@ import Testing
                 .compactMap { $0.message.body as? MOSDMap }.flatMap { Array($0.incrementalMaps.keys) }
         }
         for key in ["noout", "noin", "noup"] { _ = try monitor.ask("osd set", ["key": .string(key)]) }
-        let newest = monitor.service(OSDMapService.self).map.epoch
+        let newest = monitor.services.osdMaps.map.epoch
         #expect(try epochs(from: UInt64(newest)) == [newest])
         #expect(try epochs(from: UInt64(newest) - 2) == [newest - 2, newest - 1, newest])
         #expect(try epochs(from: UInt64(newest) + 1).isEmpty)
@@ -179,7 +179,7 @@ import Testing
 
     /// A msgr v1 client, which `auth_service_required = none` admits.
     private func logIn(knowing epoch: UInt32, _ number: UInt64) throws -> Session {
-        monitor.service(AuthService.self).policy.serviceMethods = [.none]
+        monitor.services.auth.policy.serviceMethods = [.none]
         let session = Session(connection: ConnectionID(number), name: EntityName(.client, -1))
         monitor.sessionOpened(session)
         let introduction = AuthIntroduction(methods: [.none], name: AuthEntityName(.client, "old"))
@@ -214,7 +214,7 @@ import Testing
         let session = try client("asks", caps: "allow r")
         monitor.turn { monitor.member.joinElection() }
         var id: UInt64?
-        monitor.service(AuthService.self).allocateGlobalID { id = $0 }
+        monitor.services.auth.allocateGlobalID { id = $0 }
         #expect(id != nil)
         let command = MMonCommand(fsid: monitor.monmap.fsid, command: [#"{"prefix":"health"}"#])
         monitor.receive(MessageEnvelope(command, tid: 5), on: session.connection)

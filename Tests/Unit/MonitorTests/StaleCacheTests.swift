@@ -133,7 +133,7 @@ import Testing
     @Test func `a health change that an election has discarded is proposed again`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
         try environment.advance(by: .seconds(20))
-        let health = monitor.service(HealthService.self)
+        let health = monitor.services.health
         let committed = health.quorumChecks
         health.quorumChecks = QuorumHealth()
         monitor.turn { health.restart() }

@@ -23,7 +23,7 @@ import Testing
     }()
 
     private func sites(_ quorum: Set<Int>) -> StretchSites {
-        StretchSites(monmap: map, quorum: quorum, divider: "datacenter")
+        StretchSites(monmap: map, quorum: quorum, siteType: "datacenter")
     }
 
     @Test func `a site is silent once none of its monitors is in the quorum`() {

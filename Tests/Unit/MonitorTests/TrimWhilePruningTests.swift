@@ -13,7 +13,7 @@ import Testing
 @Suite struct TrimWhilePruningTests {
     private let monitor: Monitor
     private let environment: TestEnvironment
-    private var service: OSDMapService { monitor.service(OSDMapService.self) }
+    private var service: OSDMapService { monitor.services.osdMaps }
 
     /// 90 epochs, neither trimmed nor pruned.
     init() throws {
@@ -40,7 +40,7 @@ import Testing
     }
 
     private func expectIntact(_ monitor: Monitor, from first: UInt64) throws {
-        let service = monitor.service(OSDMapService.self)
+        let service = monitor.services.osdMaps
         #expect(service.firstCommitted == first)
         #expect(service.history.manifest?.firstPinned ?? first == first)
         #expect(try (first...service.lastCommitted).filter { try service.history.fullMap($0) == nil } == [])

@@ -310,7 +310,7 @@ package final class Elector {
         cancelTimers()
         var terms = QuorumTerms(
             features: CephFeatures(rawValue: message.quorumFeatures), monFeatures: message.monFeatures,
-            release: message.monRelease, reach: message.monRelease)
+            release: message.monRelease, newestRelease: message.monRelease)
         terms.mode = PeerCodec.mode(ofVictory: message)
         member.elections.finish(
             ElectionOutcome(leader: sender, quorum: Set(message.quorum.map(Int.init)), terms: terms))

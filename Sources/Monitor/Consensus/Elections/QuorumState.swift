@@ -10,7 +10,7 @@ package struct QuorumState {
     package private(set) var since = Duration.zero
     /// The members' common features and release. They stay in effect until the next quorum is formed.
     package private(set) var terms = QuorumTerms(
-        features: .all, monFeatures: .supported, release: .pacific, reach: .newest)
+        features: .all, monFeatures: .supported, release: .pacific, newestRelease: .newest)
 
     mutating func form(_ outcome: ElectionOutcome, at now: Duration) {
         (members, leader, terms) = (outcome.quorum, outcome.leader, outcome.terms)

@@ -31,25 +31,27 @@ package struct QuorumTerms {
     /// cluster is upgraded to it.
     package var release: CephRelease
     /// The newest release that every member supports.
-    package var reach: CephRelease
+    package var newestRelease: CephRelease
     var mode = QuorumMode.heartbeats
     /// The features that the monmap adopts without a command. Only the leader knows them.
     package private(set) var automaticFeatures = MonFeatures()
 
-    init(features: CephFeatures, monFeatures: MonFeatures, release: CephRelease, reach: CephRelease) {
-        (self.features, self.monFeatures, self.release, self.reach) = (features, monFeatures, release, reach)
+    init(features: CephFeatures, monFeatures: MonFeatures, release: CephRelease, newestRelease: CephRelease) {
+        (self.features, self.monFeatures, self.release, self.newestRelease) = (
+            features, monFeatures, release, newestRelease
+        )
     }
 
     /// Computes the terms from the votes. An operator chooses a release by installing Ceph, so the ceph-mon members determine it.
     /// Without any, the oldest Ceph on the members' hosts does, so that its ceph-mon can still replace them.
     /// - Parameter required: the features that the monmap requires already.
     init(of voters: some Collection<Voter>, at level: CephRelease, required: MonFeatures = []) {
-        reach = min(voters.map(\.release).min() ?? level, .newest)
+        newestRelease = min(voters.map(\.release).min() ?? level, .newest)
         let installed =
             voters.map { CephRelease(rawValue: UInt8(clamping: $0.upgrade.first ?? 0)) }.min() ?? level
         release = min(
             voters.filter { !$0.supportsEveryRelease }.map(\.release).min()
-                ?? max(min(installed, reach), level), .newest)
+                ?? max(min(installed, newestRelease), level), .newest)
         features = voters.reduce(.all(of: max(release, .pacific))) { $0.intersection($1.features) }
         // Ceph backports features, so its monitors may have more than their release implies.
         let hasCephMon = !voters.allSatisfy(\.supportsEveryRelease)

@@ -4,24 +4,13 @@ import CephMessages
 import MonitorStore
 
 /// The clocks, store and network of a quorum member. All calls and callbacks happen on the thread that owns the member.
-package protocol ConsensusEnvironment: AnyObject {
-    /// The wall clock: for times that are shown or stored, and for leases, never to measure how long
-    /// something took.
-    var now: UTime { get }
-    /// A monotonic clock. In the daemon, it starts with the process.
-    var monotonicTime: Duration { get }
+package protocol ConsensusEnvironment: BasicEnvironment {
 
     /// Calls `action` once, when `delay` has passed.
     func schedule(after delay: Duration, _ action: @escaping () -> Void) -> TimerID
     /// Cancels a timer, if it has neither fired nor been cancelled.
     func cancel(_ timer: TimerID)
 
-    /// Returns `count` unpredictable bytes. The simulator derives them from its seed.
-    func randomBytes(_ count: Int) -> [UInt8]
-
-    /// The store's contents: all transactions whose completion was called, and perhaps some that are still in
-    /// progress.
-    var store: any KeyValueReader { get }
     /// The same contents, for a peer's copy. A failed read of ``store`` stops the monitor, and a failed read here does not.
     var storeForCopies: any KeyValueReader { get }
     /// Why this monitor could not replace its store with a copy, such as a lack of space; nil if it could.
@@ -52,10 +41,6 @@ package protocol ConsensusEnvironment: AnyObject {
     /// Runs `work` on any thread and passes its result to `completion`. Both may run within this call.
     func compute<Result: Sendable>(
         _ work: @escaping @Sendable () -> Result, completion: @escaping (Result) -> Void)
-
-    /// Writes a line to the monitor's own log. `level` is one of Ceph's debug levels (0 always, 20
-    /// everything).
-    func log(_ level: Int, _ subsystem: LogSubsystem, _ line: @autoclosure () -> String)
 
     /// Reports that the monitor's rank has changed (-1 if it is not in the monmap). Peers identify the
     /// monitor by its rank, so every connection is reopened.

@@ -55,7 +55,7 @@ struct CommandDispatcher: MonitorComponent {
                     for: request.isLocal ? .reef : request.session.features)
                 return .reply(CommandReply(output: formatter.output))
             }
-            let call = CommandCall(context: monitor, arguments: arguments, request: request)
+            let call = CommandCall(context: monitor.services.context, arguments: arguments, request: request)
             let command = try command(of: call)
             request.command = (command, arguments)
             AuditLog(monitor: monitor).record(request, command, "dispatch")
@@ -72,7 +72,8 @@ struct CommandDispatcher: MonitorComponent {
         monitor.settle(request) {
             guard let (command, arguments) = request.command else { return .replied }
             try checkAccess(
-                CommandCall(context: monitor, arguments: arguments, request: request), to: command)
+                CommandCall(context: monitor.services.context, arguments: arguments, request: request),
+                to: command)
             runHandler(request)
             return .later
         }
@@ -135,18 +136,19 @@ struct CommandDispatcher: MonitorComponent {
     /// Runs a command's handler, or makes the request wait, or forwards it to the leader.
     private func runHandler(_ request: Request) {
         guard let (command, arguments) = request.command else { return }
-        let call = CommandCall(context: monitor, arguments: arguments, request: request)
-        let service = command.owner.flatMap(monitor.serviceSet.service(ofKind:))
+        let call = CommandCall(context: monitor.services.context, arguments: arguments, request: request)
         if mustWaitForQuorum(command, request) { return monitor.settle(request) { .retry(.whenInQuorum) } }
-        guard let service else { return monitor.settle(request) { try command.handler(nil, call) } }
+        guard let (owner, service) = monitor.services.target(of: command) else {
+            return monitor.settle(request) { try command.handler(monitor, call) }
+        }
         // Only the leader decides on a write, so forward it at once. A request that was forwarded before may already have
         // been executed, so it waits until this monitor is up to date.
         if command.kind == .write, monitor.isPeon, request.number == nil {
             return monitor.settle(request) { .forward }
         }
         monitor.gate.pass(
-            request, to: service, read: { command.kind == .read ? try command.handler(service, call) : nil },
-            change: { try command.handler(service, call) })
+            request, to: service, read: { command.kind == .read ? try command.handler(owner, call) : nil },
+            change: { try command.handler(owner, call) })
     }
 
     /// Whether a query about the whole cluster must wait, because a monitor outside the quorum has only stale

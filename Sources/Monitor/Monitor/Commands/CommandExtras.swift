@@ -25,11 +25,11 @@ struct CommandExtras: Equatable, Sendable {
     init() {}
 
     init(of monitor: Monitor) {
-        hasNewerDaemons = monitor.isInQuorum && !UnsupportedRelease.versions(in: monitor).isEmpty
+        hasNewerDaemons = monitor.isInQuorum && !UnsupportedRelease.versions(in: monitor.services).isEmpty
         guard monitor.release < .tentacle else { return }
         hasCiphers = monitor.monmap.hasCiphers
         hasSquidCommands = monitor.release == .reef && monitor.has(.squidCommands)
-        hasGateways = monitor.release == .squid && !monitor.service(NVMeofService.self).map.groups.isEmpty
+        hasGateways = monitor.release == .squid && !monitor.services.gateways.map.groups.isEmpty
     }
 
     func table(at level: CephRelease) -> [CommandDescription] {

@@ -109,8 +109,8 @@ extension Command {
     package static func monitor(
         _ words: String, _ body: @escaping @Sendable (Monitor, CommandCall) throws -> RequestOutcome
     ) -> Command {
-        Command(words, .monitor, nil) { _, call in
-            guard let monitor = call.context as? Monitor else {
+        Command(words, .monitor, nil) { owner, call in
+            guard let monitor = owner as? Monitor else {
                 throw CommandError(.invalid, "no such service")
             }
             return try body(monitor, call)

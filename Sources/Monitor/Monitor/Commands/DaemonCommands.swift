@@ -9,7 +9,7 @@ import NIOCore
 struct DaemonCommands: MonitorComponent {
     let monitor: Monitor
 
-    private var inventory: DaemonInventory { monitor.inventory }
+    private var services: ServiceSet { monitor.services }
 
     static let all: [Command] = [
         .monitor("node ls") { monitor, call in
@@ -42,7 +42,7 @@ struct DaemonCommands: MonitorComponent {
     ]
 
     private func countMonitors(by property: String, _ call: CommandCall) throws -> CommandReply {
-        let counts = try inventory.monitors().counts(of: property)
+        let counts = try services.monitorCensus().counts(of: property)
         return CommandReply(output: .streamed(call.text { counts.dump(property, to: &$0) }))
     }
 
@@ -50,22 +50,26 @@ struct DaemonCommands: MonitorComponent {
     private func versionCounts() throws -> [(kind: String, counts: CephMap<String, Int>)] {
         let field = "ceph_version"
         let daemons = [
-            ("mon", try inventory.monitors()), ("mgr", try inventory.managers()),
-            ("osd", try inventory.osds(onlyUp: true)),
-            ("mds", try inventory.mdsDaemons()),
+            ("mon", try services.monitorCensus()), ("mgr", try services.managers.census()),
+            ("osd", try services.osdMaps.census(onlyUp: true)),
+            ("mds", try services.fileSystems.census()),
         ].map { ($0.0, $0.1.counts(of: field)) }
-        let services = monitor.service(MgrStatService.self).serviceMap.extraServices
+        let services = monitor.services.managerStats.serviceMap.extraServices
         return daemons + services.map { ($0.key, $0.value.counts(of: field)) }
     }
 
     private func listNodes(_ type: String, _ call: CommandCall) throws -> CommandReply {
         var kinds: [(String, DaemonCensus)] = []
-        if type == "all" || type == "mon" { kinds.append(("mon", try inventory.monitors())) }
-        if type == "all" || type == "osd" { kinds.append(("osd", try inventory.osds(onlyUp: false))) }
+        if type == "all" || type == "mon" { kinds.append(("mon", try services.monitorCensus())) }
+        if type == "all" || type == "osd" {
+            kinds.append(("osd", try services.osdMaps.census(onlyUp: false)))
+        }
         // Ceph omits the MDS list until some MDS has reported its metadata.
-        let hasMDS = try monitor.service(MDSMapService.self).hasStoredMetadata
-        if type == "all" && hasMDS || type == "mds" { kinds.append(("mds", try inventory.mdsDaemons())) }
-        if type == "all" || type == "mgr" { kinds.append(("mgr", try inventory.managers())) }
+        let hasMDS = try monitor.services.fileSystems.hasStoredMetadata
+        if type == "all" && hasMDS || type == "mds" {
+            kinds.append(("mds", try services.fileSystems.census()))
+        }
+        if type == "all" || type == "mgr" { kinds.append(("mgr", try services.managers.census())) }
         func dump(to formatter: inout CephFormatter) {
             for (kind, census) in kinds { Self.dump(census, kind, to: &formatter) }
         }
@@ -89,7 +93,7 @@ struct DaemonCommands: MonitorComponent {
     }
 
     private func monMetadata(_ call: CommandCall) throws -> CommandReply {
-        let known = try inventory.monitors().daemons
+        let known = try services.monitorCensus().daemons
         func metadata(of name: String) -> DaemonMetadata? { known.first { $0.name == name }?.metadata }
         if let name = try call.arguments.string("id") {
             guard monmap.contains(name) else { throw CommandError(.noEntry, "requested mon not found") }

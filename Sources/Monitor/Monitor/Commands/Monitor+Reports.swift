@@ -27,6 +27,6 @@ extension Monitor {
 extension Monitor {
     /// Writes the output of `ops`: the requests in flight, and the failure reports that wait for more reporters.
     package func dumpOperations(to formatter: inout CephFormatter) {
-        operations.dumpInFlight(and: service(OSDMapService.self).failures.heldReports, to: &formatter)
+        operations.dumpInFlight(and: services.osdMaps.failures.heldReports, to: &formatter)
     }
 }

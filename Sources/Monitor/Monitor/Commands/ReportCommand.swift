@@ -36,10 +36,10 @@ struct ReportCommand: MonitorComponent {
     private func parts(_ tags: [String], _ fingerprint: CephUUID) -> [DocumentPart] {
         var parts: [DocumentPart] = [.small { dumpReportHead(tags, fingerprint, to: &$0) }]
         let order: [any PaxosService] = [
-            monitor.service(MonMapService.self), monitor.service(OSDMapService.self),
-            monitor.service(MDSMapService.self),
-            monitor.service(AuthService.self), monitor.service(MgrStatService.self),
-            monitor.service(LogService.self),
+            monitor.services.monMaps, monitor.services.osdMaps,
+            monitor.services.fileSystems,
+            monitor.services.auth, monitor.services.managerStats,
+            monitor.services.log,
         ]
         for service in order {
             parts += service.reportParts()
@@ -66,7 +66,7 @@ struct ReportCommand: MonitorComponent {
         // Ceph drops the last of several tags.
         formatter.string("tag", (tags.count > 1 ? tags.dropLast() : tags[...]).joined(separator: " "))
         formatter.object("health") {
-            monitor.service(HealthService.self).report.dump(to: &$0, withDetail: true)
+            monitor.services.health.report.dump(to: &$0, withDetail: true)
         }
     }
 

@@ -19,7 +19,7 @@ enum StatusCommands {
         },
         .monitor("health") { monitor, call in
             let isDetailed = try call.arguments.string("detail") == "detail"
-            let report = monitor.service(HealthService.self).report
+            let report = monitor.services.health.report
             let now = monitor.environment.now
             guard let style = call.style else {
                 let text = report.summary(now: now) + "\n" + (isDetailed ? report.details(now: now) : "")

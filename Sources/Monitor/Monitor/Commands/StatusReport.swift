@@ -13,11 +13,11 @@ struct StatusReport: MonitorComponent {
     private var quorumAge: Int64 { (environment.monotonicTime - monitor.quorumSince).components.seconds }
 
     func dumpClusterStatus(for session: Session, to formatter: inout CephFormatter) {
-        let stat = monitor.service(MgrStatService.self)
+        let stat = monitor.services.managerStats
         formatter.object("status") { status in
             status.stream("fsid", monmap.fsid)
             status.object("health") {
-                monitor.service(HealthService.self).report.dump(to: &$0, withDetail: false)
+                monitor.services.health.report.dump(to: &$0, withDetail: false)
             }
             status.int("election_epoch", monitor.electionEpoch)
             status.ints("quorum", each: "rank", monitor.quorum.sorted())
@@ -37,12 +37,14 @@ struct StatusReport: MonitorComponent {
 
     func statusText(for session: Session) -> String {
         let now = environment.now
-        let stat = monitor.service(MgrStatService.self)
+        let stat = monitor.services.managerStats
         let indent = "\n            "
-        let health = monitor.service(HealthService.self).report.summary(
+        let health = monitor.services.health.report.summary(
             now: now, lead: indent, separator: indent)
         var text = "  cluster:\n    id:     \(monmap.fsid)\n"
-        if monitor.release >= .tentacle, monitor.isStretched { text += "    stretch_mode: ENABLED\n" }
+        if monitor.release >= .tentacle, monitor.services.osdMaps.sites.isStretched {
+            text += "    stretch_mode: ENABLED\n"
+        }
         text += "    health: \(health)\n\n"
         text += "\n \n  services:\n" + servicesText(now, monitor.fsMap.visible(to: session))
         if stat.serviceMap.hasRunningTasks {
@@ -60,7 +62,7 @@ struct StatusReport: MonitorComponent {
     }
 
     private func servicesText(_ now: UTime, _ visible: FSMap) -> String {
-        let services = monitor.service(MgrStatService.self).serviceMap
+        let services = monitor.services.managerStats.serviceMap
         // All names are padded to one width.
         let width = max(3, services.services.keys.map(\.cephBytes.count).max() ?? 0)
         func line(_ name: String, _ text: String) -> String {
@@ -138,7 +140,7 @@ struct StatusReport: MonitorComponent {
         var formatter = CephFormatter(.jsonPretty, level: monitor.release)
         formatter.object("pong") { pong in
             pong.object("health") {
-                monitor.service(HealthService.self).report.dump(to: &$0, withDetail: false)
+                monitor.services.health.report.dump(to: &$0, withDetail: false)
             }
             dumpStatus(to: &pong, isAuthenticated: request.session.isAuthenticated)
             guard request.session.isAuthenticated else { return }

@@ -33,7 +33,7 @@ struct TellDispatcher: MonitorComponent {
             throw CommandError.obsolete
         }
         let session = request.session
-        let call = CommandCall(context: monitor, arguments: arguments, request: request)
+        let call = CommandCall(context: monitor.services.context, arguments: arguments, request: request)
         guard call.isAllowed(module: "mon", needs: [.read, .write, .execute]) else {
             throw CommandError(.accessDenied, "insufficient caps")
         }

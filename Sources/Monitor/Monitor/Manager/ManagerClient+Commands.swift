@@ -67,14 +67,14 @@ extension ManagerClient {
 
 extension ManagerClient {
     /// The commands that the active manager has registered.
-    var registeredCommands: [CommandDescription] { monitor.service(MgrService.self).commandDescriptions }
+    var registeredCommands: [CommandDescription] { monitor.services.managers.commandDescriptions }
 
     /// The manager command that a call refers to; nil for the monitor's own commands and for callers in this
     /// process.
     /// - Parameter own: the monitor's command of the same name.
     func command(for call: CommandCall, insteadOf own: Command?) -> Command? {
         // While OSDs report PG statistics to the monitors, the monitors have better data than a manager.
-        if let own, !own.flags.contains(.manager) || monitor.service(PGMapService.self).hasStatistics {
+        if let own, !own.flags.contains(.manager) || monitor.services.pgMaps.hasStatistics {
             return nil
         }
         guard !call.request.isLocal, !call.prefix.isEmpty else { return nil }

@@ -25,7 +25,7 @@ extension ManagerClient {
         if let timer = link.reportTimer { environment.cancel(timer) }
         self.link?.reportTimer = nil
         guard link.period > 0 else { return }
-        self.link?.reportTimer = monitor.schedule(after: .seconds(Int64(link.period))) { [weak self] in
+        self.link?.reportTimer = monitor.turns.schedule(after: .seconds(Int64(link.period))) { [weak self] in
             self?.report()
         }
     }

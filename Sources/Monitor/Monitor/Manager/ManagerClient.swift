@@ -4,7 +4,6 @@ import CephCommon
 import CephEncoding
 import CephMessages
 import Consensus
-import MonitorServices
 import NIOCore
 
 /// The monitor's own session with the active manager (src/mgr/MgrClient.cc). It carries reports of the
@@ -47,7 +46,7 @@ package final class ManagerClient {
     init(monitor: Monitor) { self.monitor = monitor }
 
     var environment: any Environment { monitor.environment }
-    var map: MgrMap { monitor.service(MgrService.self).map }
+    var map: MgrMap { monitor.services.managers.map }
 
     // MARK: Session lifecycle
 
@@ -70,7 +69,7 @@ package final class ManagerClient {
         let interval = monitor.options.duration(.mgr_connect_retry_interval)
         if let due = lastAttempt.map({ $0 + interval }), now < due {
             guard retryTimer == nil else { return }
-            retryTimer = monitor.schedule(after: due - now) { [weak self] in
+            retryTimer = monitor.turns.schedule(after: due - now) { [weak self] in
                 self?.retryTimer = nil
                 self?.reconnect()
             }

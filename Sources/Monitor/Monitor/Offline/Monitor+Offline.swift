@@ -11,7 +11,7 @@ extension Monitor {
     package func answerOffline() throws {
         member.leadOffline()
         recordedQuorum = try RecordedQuorum(
-            in: environment.store, monmap, health: service(HealthService.self).report.checks)
+            in: environment.store, monmap, health: services.health.report.checks)
 
         let metadata = try storedMonitorMetadata().monitors[Int32(clamping: rank)]
         if let pretty = metadata?["ceph_version"] { version = ProgramVersion(pretty: pretty) }
@@ -31,7 +31,7 @@ extension Monitor {
             name: own, monmap: monmap, environment: OfflineEnvironment(store: store, now: now),
             options: options)
         try monitor.load()
-        try monitor.service(OSDMapService.self).recallBlocklistOrder()
+        try monitor.services.osdMaps.recallBlocklistOrder()
         try monitor.answerOffline()
         return monitor
     }

@@ -64,6 +64,7 @@ package final class MonitorSandbox {
         // The tiebreaker belongs to no site. Any other monitor would conclude that the other site's monitors are down.
         let name = names.first { $0 == monmap.tiebreakerMonitor } ?? names.first ?? "a"
         let monitor = Monitor(name: name, monmap: monmap, environment: environment, options: options)
+        monitor.member.leadsAlone = true
         try monitor.load()
         guard monitor.osdMap.epoch > 0 else {
             throw MonitorStartError(
@@ -132,7 +133,7 @@ package final class MonitorSandbox {
 
     /// Lets OSDs boot, unless `noup` forbids it.
     package func boot(_ osds: [Int32]) throws {
-        let service = monitor.service(OSDMapService.self)
+        let service = monitor.services.osdMaps
         try commit {
             for osd in osds { OSDBootHandler(service: service).simulateBoot(of: osd) }
             service.proposeNow()
@@ -141,12 +142,12 @@ package final class MonitorSandbox {
 
     /// Whether failure reports can mark an OSD down, which `nodown` and `mon_osd_min_up_ratio` prevent.
     package func mayMarkDown(_ osd: Int32) -> Bool {
-        monitor.service(OSDMapService.self).policy.mayMarkDown(osd)
+        monitor.services.osdMaps.policy.mayMarkDown(osd)
     }
 
     /// Lets `mon_osd_down_out_interval` pass, and marks out the down OSDs that a monitor would.
     package func markDownOSDsOut() throws {
-        let service = monitor.service(OSDMapService.self)
+        let service = monitor.services.osdMaps
         // The extra day outlasts the grace that laggy OSDs get.
         let interval = min(max(service.settings.downOutInterval, 0), 1 << 24) + 86400
         environment.now = environment.now.advanced(by: .seconds(interval))

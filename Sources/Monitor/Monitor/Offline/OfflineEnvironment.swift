@@ -2,7 +2,6 @@ import CephCluster
 import CephEncoding
 import CephMessages
 import Consensus
-import MonitorServices
 import MonitorStore
 
 /// An inert environment: the store is read-only, no time passes, and there are no peers. It is used to answer

@@ -2,7 +2,6 @@ import CephCluster
 import CephEncoding
 import CephMessages
 import Consensus
-import MonitorServices
 import MonitorStore
 
 /// The environment of a ``MonitorSandbox``: writes stay in memory, messages are dropped, and time passes only on

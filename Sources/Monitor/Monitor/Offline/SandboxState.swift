@@ -2,7 +2,6 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephPlacement
-import MonitorServices
 import NIOCore
 
 /// The committed state of a ``MonitorSandbox`` at one moment.
@@ -20,10 +19,10 @@ package struct SandboxState: Sendable {
 
     init(of monitor: Monitor) {
         (monMap, osdMap, fsMap, mgrMap) = (monitor.monmap, monitor.osdMap, monitor.fsMap, monitor.mgrMap)
-        gateways = monitor.service(NVMeofService.self).map
-        keys = monitor.service(AuthService.self).state.keys.secrets
+        gateways = monitor.services.gateways.map
+        keys = monitor.services.auth.state.keys.secrets
         (digest, options) = (monitor.digest, monitor.options)
-        var checks = monitor.service(OSDMapService.self).healthChecks()
+        var checks = monitor.services.osdMaps.healthChecks()
         checks.merge(fsMap.healthChecks(at: monitor.release))
         checks.merge(monMap.healthChecks)
         health = checks

@@ -1,4 +1,5 @@
 import CephCluster
+import CephEncoding
 import MonitorServices
 
 extension Monitor {
@@ -15,5 +16,13 @@ extension Monitor {
         tunables = MonitorTunables(options)
         operations.limits = OperationTracker.Limits(options)
         onOptionsChanged?()
+    }
+
+    /// Applies the options that the configuration database has for this monitor.
+    func applyCentralOptions(_ values: CephMap<String, String>) {
+        let changed = options.setMonValues(values)
+        guard !changed.isEmpty else { return }
+        readTunables()
+        environment.log(10, .mon, "config changes \(changed.sorted().joined(separator: ", "))")
     }
 }

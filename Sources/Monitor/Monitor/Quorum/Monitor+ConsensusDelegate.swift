@@ -8,6 +8,7 @@ import NIOCore
 
 extension Monitor: ConsensusDelegate {
     package var ownMetadata: DaemonMetadata { MonitorMetadataStore(monitor: self).own }
+    package var sites: [Set<Int>] { services.osdMaps.sites.ranks }
     package var encodedFeatureMap: ByteBuffer { encoded(sessionTable.featureMap) }
 
     /// Records the request marks of a value, and returns the value's store changes without them.
@@ -16,7 +17,7 @@ extension Monitor: ConsensusDelegate {
         return RequestMark.removing(from: value)
     }
 
-    package func didCommit(_ changes: CommittedChanges) -> RefreshResult { serviceSet.refresh(changes) }
+    package func didCommit(_ changes: CommittedChanges) -> RefreshResult { serviceHost.refresh(changes) }
 
     package func handle(_ event: ConsensusEvent) {
         switch event {
@@ -25,13 +26,13 @@ extension Monitor: ConsensusDelegate {
         case .quorumFormed(let metadata): activate(with: metadata)
         case .restarted(let hadQuorum):
             if hadQuorum { sessionTable.scheduleOutOfQuorumCheck() }
-            for service in services { service.restart() }
-        case .otherLeaderSeen: for service in services { service.forgetBeacons() }
+            for service in services.all { service.restart() }
+        case .otherLeaderSeen: for service in services.all { service.forgetBeacons() }
         case .fullSyncStarted: forwarder.fullSyncStarted()
         case .storeSynced: reload()
         case .moving(let old, let new): formerAddressKeeper.keep(old, insteadOf: new)
         case .steppedAside: sessionTable.sendClientsAway()
-        case .peerSteppedAside(let peer): service(HealthService.self).noteSlowPeer(peer)
+        case .peerSteppedAside(let peer): services.health.noteSlowPeer(peer)
         case .ownMessage(let body): receiveOwn(body)
         case .clusterLog(let priority, let text): clusterLog(priority, text)
         case .shutDown: stopWork()
@@ -42,16 +43,12 @@ extension Monitor: ConsensusDelegate {
     private func activate(with metadata: [Int: DaemonMetadata]) {
         forwarder.quorumFormed()
         if isLeader { MonitorMetadataStore(monitor: self).propose(metadata) }
-        // The monmap service is activated first, because a new cluster's first Paxos value must be its
-        // monmap.
-        let monMapService = service(MonMapService.self)
-        monMapService.activate()
-        for service in services where service !== monMapService { service.activate() }
+        services.activate()
         gate.wakeQuorumWaiters(.ready)
         paxos.waitForActive { [self] reason in
             guard reason == .ready else { return }
             forwarder.resendRouted()
-            serviceSet.runMissedTick()
+            serviceHost.runMissedTick()
         }
     }
 

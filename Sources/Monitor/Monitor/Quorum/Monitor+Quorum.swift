@@ -25,13 +25,10 @@ extension Monitor {
     /// The monotonic time at which the quorum was formed.
     package var quorumSince: Duration { member.quorumState.since }
     package var quorumTime: Duration { member.quorumTime }
-    package var agreedTime: ClosedRange<UTime>? { member.timeCheck.agreedTime }
     /// The feature bits that every member's connection has.
     package var quorumConnectionFeatures: CephFeatures { member.quorumState.terms.features }
     package var quorumMonFeatures: MonFeatures { member.quorumState.terms.monFeatures }
     package var quorumMinRelease: CephRelease { member.quorumState.terms.release }
-    /// On the leader: the newest release that every member supports. The cluster may run an older release.
-    package var quorumReach: CephRelease { member.quorumState.terms.reach }
     /// The connection features that a peer needs to join.
     package var requiredFeatures: CephFeatures { member.featureRequirements.connections }
 
@@ -47,6 +44,9 @@ extension Monitor {
 
     /// An explanation for the operator of why there is no quorum; nil in a quorum.
     package var whyNoQuorum: String? { member.prober.whyNoQuorum }
+
+    /// The known reason why a running monitor is out of the quorum.
+    package func fault(of name: String) -> QuorumFault? { member.prober.fault(of: name) }
 
     /// The result of probing a monitor; nil if there is none yet, or if this monitor is in a quorum.
     package func probeResult(of name: String) -> ProbeResult? {
@@ -119,6 +119,6 @@ extension Monitor {
     func mapChanged(from old: MonMap) {
         if monmap.level != old.level || monmap.hasCiphers != old.hasCiphers { releaseChanged() }
         // The map may come from a peer's probe reply, without a commit.
-        service(AuthService.self).ciphersChanged()
+        services.auth.ciphersChanged()
     }
 }

@@ -40,8 +40,8 @@ struct MessageDispatcher: MonitorComponent {
         monitor.turns.begin(.message(type(of: request.message.body)))
         if request.command != nil { return CommandDispatcher(monitor: monitor).resume(request) }
         guard isAdmitted(request) else { return monitor.endWithoutReply(request) }
-        guard !monitor.isFromOtherSite(request.session) else {
-            monitor.endFromOtherSite(request.session)
+        guard !monitor.services.osdMaps.sites.isFromOtherSite(request.session) else {
+            monitor.services.osdMaps.sites.endFromOtherSite(request.session)
             return monitor.endWithoutReply(request)
         }
         if mustReconnect(request) || isSentAway(request) { return }
@@ -58,9 +58,9 @@ struct MessageDispatcher: MonitorComponent {
         case is MLogAck: break
         case let message as MCommand: TellDispatcher(monitor: monitor).receive(message, request)
         case let message as MAuth:
-            monitor.settle(request) { monitor.service(AuthService.self).authenticate(message, request) }
+            monitor.settle(request) { monitor.services.auth.authenticate(message, request) }
         case is MPing: StatusReport(monitor: monitor).replyToPing(request)
-        case is MMonGetMap: monitor.sendMonMap(to: request.session)
+        case is MMonGetMap: monitor.services.monMaps.send(to: request.session)
         case let message as MMonSubscribe: MapRequests(monitor: monitor).subscribe(message, request)
         case let message as MMonGetVersion: MapRequests(monitor: monitor).replyWithVersion(message, request)
         default: dispatchToService(request)
@@ -72,7 +72,7 @@ struct MessageDispatcher: MonitorComponent {
     private func mustReconnect(_ request: Request) -> Bool {
         let session = request.session
         guard let status = session.authentication.session?.globalIDStatus,
-            status.mustReconnect(under: monitor.service(AuthService.self).policy)
+            status.mustReconnect(under: monitor.services.auth.policy)
         else { return false }
         switch request.message.body {
         case is MMonGetMap, is MAuth, is MPing, is MCommand: return false
@@ -99,7 +99,7 @@ struct MessageDispatcher: MonitorComponent {
     }
 
     private func dispatchToService(_ request: Request) {
-        for service in monitor.services where service.handles(request.message.body) {
+        for service in monitor.services.all where service.handles(request.message.body) {
             return monitor.gate.pass(
                 request, to: service,
                 version: (request.message.body as? any PaxosServiceMessage)?.paxos.version ?? 0,

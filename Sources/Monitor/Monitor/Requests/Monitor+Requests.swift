@@ -28,19 +28,11 @@ extension Monitor {
         CommandDispatcher(monitor: self).execute(arguments, input: input, session: session, done: done)
     }
 
-    /// The request being handled, to which the services attribute their changes.
-    package var handledRequest: Request? { gate.currentRequest }
-
     /// Runs a handler and acts on its outcome: replies, forwards, retries or proposes.
     package func settle(
         _ request: Request, _ service: (any PaxosService)? = nil, _ handle: () throws -> RequestOutcome
     ) {
         gate.settle(request, service, handle)
-    }
-
-    /// The mark by which a Paxos value names a request; nil for a request from within this process.
-    package func requestMark(_ request: Request, _ answer: CommandReply?) -> RequestMark? {
-        forwarder.mark(for: request, answer)
     }
 
     // MARK: Replies

@@ -20,9 +20,6 @@ final class RequestForwarder: MonitorComponent {
         let epoch: UInt32
     }
 
-    /// In a request's number: the peon waits for the commit before it sends maps. Earlier versions could send outdated maps.
-    private static let sendsMapsBit: UInt64 = 1 << 61
-
     unowned let monitor: Monitor
     /// The forwarded requests that have no reply yet, by number.
     private var routed: [UInt64: RoutedRequest] = [:]
@@ -84,7 +81,8 @@ final class RequestForwarder: MonitorComponent {
             let random = environment.randomBytes(4).reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
             lastRequestNumber =
                 random << 24
-                | (monitor.member.program.isCephMon ? 0 : RequestMark.readByPeonBit | Self.sendsMapsBit)
+                | (monitor.member.program.isCephMon
+                    ? 0 : RequestMark.readByPeonBit | RequestMark.sendsMapsBit)
         }
         lastRequestNumber &+= 1
         monitor.operations.number(request, lastRequestNumber)
@@ -122,7 +120,7 @@ final class RequestForwarder: MonitorComponent {
 
     /// Sends maps on the leader's behalf, once this monitor has stored the commit that the sender is waiting for.
     private func sendMaps(to session: Session, from epoch: UInt32) {
-        let maps = monitor.service(OSDMapService.self)
+        let maps = monitor.services.osdMaps
         if paxos.isReadable() {
             return monitor.turns.runOrPostpone { maps.pushMaps(to: session, from: epoch) }
         }
@@ -134,13 +132,9 @@ final class RequestForwarder: MonitorComponent {
     // MARK: The leader's side
 
     /// Replies to a forwarded request by asking the peon to send its own copy of the maps (`send_osdmap_first`).
-    /// - Returns: false if this monitor must send the maps.
-    func leaveMapsToPeon(for request: Request, from epoch: UInt32) -> Bool {
-        guard let proxy = request.session.proxy,
-            proxy.tid & RequestMark.readByPeonBit == 0 || proxy.tid & Self.sendsMapsBit != 0
-        else { return false }
-        if request.claimReply() { sendRoute(nil, for: request, to: proxy, mapsFrom: epoch) }
-        return true
+    func leaveMapsToPeon(for request: Request, from epoch: UInt32) {
+        guard let proxy = request.session.proxy, request.claimReply() else { return }
+        sendRoute(nil, for: request, to: proxy, mapsFrom: epoch)
     }
 
     func receiveForward(_ message: MForward, _ request: Request) {

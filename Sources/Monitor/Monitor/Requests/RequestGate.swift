@@ -133,7 +133,10 @@ final class RequestGate: MonitorComponent {
         _ done: (() throws -> Void)?
     ) {
         guard let service else { return }
-        service.note(request, answer)
+        // In a quorum of one there is no peon that could retry the request, so no mark is needed.
+        if monitor.quorum.count > 1, let mark = monitor.forwarder.mark(for: request, answer) {
+            service.add(mark)
+        }
         let finish = { [self] in
             do { try done?() } catch { refuse(request, error) }
             monitor.endWithoutReply(request)
@@ -154,7 +157,7 @@ final class RequestGate: MonitorComponent {
         let again: Waiters.Action = { [self] reason in if reason != .cancelled { monitor.redispatch(request) }
         }
         func named(_ name: String) -> (any PaxosService)? {
-            service?.name == name ? service : monitor.services.first { $0.name == name }
+            service?.name == name ? service : monitor.services.all.first { $0.name == name }
         }
         environment.log(10, .mon, "\(request.message.logged) of \(request.session.name) waits: \(time)")
         switch time {

@@ -49,7 +49,7 @@ final class TurnRunner: MonitorComponent {
         guard hasPostponedWork, !isResumeScheduled else { return }
         isResumeScheduled = true
         // The event loop polls its sockets only while no timer is due.
-        _ = monitor.schedule(after: .microseconds(200)) { [self] in resume() }
+        _ = schedule(after: .microseconds(200)) { [self] in resume() }
     }
 
     private func resume() {
@@ -96,7 +96,7 @@ final class TurnRunner: MonitorComponent {
         return true
     }
 
-    func add(_ action: @escaping () -> Void, to phase: TurnPhase) {
+    func atEndOfTurn(_ phase: TurnPhase, _ action: @escaping () -> Void) {
         endOfTurn[phase.rawValue].append(action)
         if !isInTurn { run {} }
     }
@@ -104,6 +104,28 @@ final class TurnRunner: MonitorComponent {
     func retry(_ request: Request) {
         retries.append(request)
         if !isInTurn { run {} }
+    }
+}
+
+extension TurnRunner: ServiceScheduler {
+    var currentRequest: Request? { monitor.gate.currentRequest }
+
+    func schedule(after delay: Duration, _ action: @escaping () -> Void) -> TimerID {
+        environment.schedule(after: delay) { [monitor] in monitor.turn(action) }
+    }
+
+    func cancel(_ timer: TimerID) { environment.cancel(timer) }
+
+    func compute<Result: Sendable>(
+        _ work: @escaping @Sendable () -> Result, completion: @escaping (Result) -> Void
+    ) {
+        environment.compute(work) { [monitor] result in
+            if monitor.state != .shutdown { monitor.turn { completion(result) } }
+        }
+    }
+
+    func resume(_ request: Request, _ handle: () throws -> RequestOutcome) {
+        monitor.settle(request, nil, handle)
     }
 }
 
@@ -119,7 +141,7 @@ extension Monitor {
 
     /// Runs `action` when the requests of this turn are done. Starts a turn if none is running.
     package func atEndOfTurn(_ phase: TurnPhase, _ action: @escaping () -> Void) {
-        turns.add(action, to: phase)
+        turns.atEndOfTurn(phase, action)
     }
 
     /// Queues a waiting request for another attempt, after the requests that are already queued.

@@ -1,6 +1,5 @@
 import CephCluster
 import CephEncoding
-import MonitorServices
 
 /// Creates this monitor's own entries for the cluster log, and numbers them.
 final class ClusterLogWriter: MonitorComponent {
@@ -24,7 +23,7 @@ final class ClusterLogWriter: MonitorComponent {
             sequence: logSequence, priority: priority, message: text, channel: channel)
         environment.writeOwnLogEntry(entry)
         guard monitor.tunables.commitsOwnLog.isOn(channel) else { return }
-        monitor.service(LogService.self).append([entry], canWait: canWait)
+        monitor.services.log.append([entry], canWait: canWait)
     }
 }
 

@@ -1,12 +1,17 @@
+import CephCluster
 import CephCommon
+import CephPlacement
 import MonitorServices
 
 /// The services, and their proposals.
-extension Monitor {
+extension Monitor: MonitorSettings {
     /// All commands that a monitor handles.
     static let allCommands: [Command] = MonitorCommands.all + ServiceSet.commands
 
-    package var services: [any PaxosService] { serviceSet.all }
+    package var osdMap: OSDMap { services.osdMaps.map }
+    package var fsMap: FSMap { services.fileSystems.map }
+    package var mgrMap: MgrMap { services.managers.map }
+    package var digest: PGMapDigest { services.digest }
 
     /// Set while more messages are queued. Proposals wait until the flag is cleared, so that they share a
     /// round.
@@ -15,8 +20,6 @@ extension Monitor {
         set { proposer.isGathering = newValue }
     }
 
-    /// Proposes the changes of all services that are due, when the requests of this turn are done.
-    package func proposeDueServices() { proposer.proposeDueServices() }
 }
 
 extension CommandRegistry {

@@ -8,9 +8,6 @@ import MonitorStore
 struct MonitorMetadataStore: MonitorComponent {
     let monitor: Monitor
 
-    /// `MONITOR_STORE_PREFIX`
-    private static let metadataKey = StoreKey("monitor_store", "last_metadata")
-
     /// Metadata of this process, its host and its addresses (`collect_metadata`).
     var own: DaemonMetadata {
         var values = environment.metadata().values
@@ -23,17 +20,11 @@ struct MonitorMetadataStore: MonitorComponent {
         return DaemonMetadata(values)
     }
 
-    /// The committed metadata of all monitors, by rank.
-    func stored() throws -> MonitorMetadata {
-        guard let value = try environment.store.value(of: Self.metadataKey) else { return MonitorMetadata() }
-        return try CephDecoder.decode(MonitorMetadata.self, from: value, named: "\(Self.metadataKey)")
-    }
-
     /// Adds the metadata of a new quorum's members to the first value that it commits. The metadata of other
     /// monitors stays as it was.
     func propose(_ members: [Int: DaemonMetadata]) {
         do {
-            let known = try stored()
+            let known = try monitor.storedMonitorMetadata()
             var all = known
             for rank in all.monitors.keys where !monmap.ranks.indices.contains(Int(rank)) {
                 all.monitors[rank] = nil
@@ -41,7 +32,8 @@ struct MonitorMetadataStore: MonitorComponent {
             for (rank, metadata) in members { all.monitors[Int32(clamping: rank)] = metadata }
             guard all != known else { return }
             var transaction = StoreTransaction()
-            transaction.put(Self.metadataKey.prefix, Self.metadataKey.key, CephEncoder.encode(all))
+            transaction.put(
+                MonitorMetadata.storeKey.prefix, MonitorMetadata.storeKey.key, CephEncoder.encode(all))
             paxos.queue(transaction) { _ in }
         } catch {
             monitor.fail("\(error)")
@@ -52,7 +44,7 @@ struct MonitorMetadataStore: MonitorComponent {
     /// only in elections, and this program need not restart for an upgrade.
     func proposeVersionsIfOutdated() {
         guard monitor.isLeader, paxos.isActive, !paxos.hasQueuedChanges,
-            let wanted = monitor.versionOfCephDaemons, let known = try? stored()
+            let wanted = monitor.versionOfCephDaemons, let known = try? monitor.storedMonitorMetadata()
         else { return }
         // Where Ceph is installed, a newer version means that the upgrade has begun with that monitor's host.
         let keepsNewer = monitor.installedVersion?.release == monitor.release
@@ -74,16 +66,9 @@ struct MonitorMetadataStore: MonitorComponent {
     func proposeFingerprintIfMissing() {
         guard monitor.isLeader, paxos.isActive, (try? fingerprint().isZero) == true else { return }
         var transaction = StoreTransaction()
-        putNewFingerprint(into: &transaction)
+        transaction.putNewFingerprint(from: environment)
         paxos.queue(transaction) { _ in }
         paxos.triggerPropose()
-    }
-
-    /// Adds a random number by which reports of one cluster are recognized (`prepare_new_fingerprint`).
-    func putNewFingerprint(into transaction: inout StoreTransaction) {
-        var random = EnvironmentRandom(environment)
-        transaction.put(
-            MonitorKeys.prefix, "cluster_fingerprint", CephEncoder.encode(CephUUID.random(using: &random)))
     }
 
     func fingerprint() throws -> CephUUID {
@@ -103,11 +88,7 @@ extension Monitor {
 
     /// The committed metadata of all monitors, by rank.
     package func storedMonitorMetadata() throws -> MonitorMetadata {
-        try MonitorMetadataStore(monitor: self).stored()
+        try .stored(in: environment.store)
     }
 
-    /// Adds a random number that identifies the cluster in reports.
-    package func putNewFingerprint(into transaction: inout StoreTransaction) {
-        MonitorMetadataStore(monitor: self).putNewFingerprint(into: &transaction)
-    }
 }

@@ -29,7 +29,7 @@ final class ServiceProposer: MonitorComponent {
             hasGathered = true
             return
         }
-        let due = monitor.services.filter(\.mayPropose)
+        let due = monitor.services.all.filter(\.mayPropose)
         guard monitor.isLeader, !due.isEmpty else { return }
         // Changes that arrive during the current round are proposed together in the next one.
         guard paxos.isActive else {
@@ -40,7 +40,11 @@ final class ServiceProposer: MonitorComponent {
         var proposals: [(service: any PaxosService, changes: StoreTransaction)] = []
         for service in due where service.mayPropose {
             do {
-                proposals.append((service, try service.encodeProposal()))
+                proposals.append(
+                    (
+                        service,
+                        try service.encodeProposal(checkingCountersOf: monitor.member.prefixesWithCounters)
+                    ))
             } catch {
                 let rejected = reject(service, error)
                 proposals.removeAll { proposal in rejected.contains { $0 === proposal.service } }
@@ -56,10 +60,10 @@ final class ServiceProposer: MonitorComponent {
     private func reject(_ service: any PaxosService, _ error: any Error) -> [any PaxosService] {
         guard service.lastCommitted > 0 else {
             monitor.fail("service \(service.name) cannot create its initial state: \(error)")
-            return monitor.services
+            return monitor.services.all
         }
         var (rejected, requests) = ([service], service.changers)
-        while let other = monitor.services.first(where: { other in
+        while let other = monitor.services.all.first(where: { other in
             !rejected.contains { $0 === other }
                 && other.changers.contains { changer in requests.contains { $0 === changer } }
         }) {

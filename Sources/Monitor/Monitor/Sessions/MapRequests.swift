@@ -32,7 +32,7 @@ struct MapRequests: MonitorComponent {
             monitor.reply(to: request, MMonSubscribeAck(interval: seconds, fsid: monmap.fsid))
         }
         monitor.atEndOfTurn(.publish) {
-            for service in monitor.services where service.lastCommitted > 0 {
+            for service in monitor.services.all where service.lastCommitted > 0 {
                 service.checkSubscriptions(of: session)
             }
         }
@@ -46,9 +46,9 @@ struct MapRequests: MonitorComponent {
     func replyWithVersion(_ message: MMonGetVersion, _ request: Request) {
         let service: any PaxosService
         switch message.what {
-        case "mdsmap", "fsmap": service = monitor.service(MDSMapService.self)
-        case "osdmap": service = monitor.service(OSDMapService.self)
-        case "monmap": service = monitor.service(MonMapService.self)
+        case "mdsmap", "fsmap": service = monitor.services.fileSystems
+        case "osdmap": service = monitor.services.osdMaps
+        case "monmap": service = monitor.services.monMaps
         default: return environment.log(0, .mon, "invalid map type \(message.what)")
         }
         monitor.gate.pass(

@@ -23,15 +23,8 @@ extension Monitor {
 
     package func sessionClosed(_ connection: ConnectionID) { sessionTable.close(connection) }
 
-    /// Handles a client that has authenticated through messages.
-    package func sessionAuthenticated(_ session: Session, withMonMap epoch: UInt32) {
-        sessionTable.authenticated(session, withMonMap: epoch)
-    }
-
     /// Closes a session and its connection.
     package func end(_ session: Session) { sessionTable.end(session) }
 
-    /// Applies changes of keys and capabilities to the open sessions.
-    package func keysChanged() { sessionTable.keysChanged() }
-
+    var isAtSessionLimit: Bool { sessions.count >= sessionLimit }
 }

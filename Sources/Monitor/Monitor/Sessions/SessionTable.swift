@@ -50,7 +50,7 @@ final class SessionTable: MonitorComponent {
                 "session \(session.connection.rawValue) of \(session.name) (\(session.authName)) at \(session.addresses) opened"
             )
             checkKey(of: session)
-            monitor.service(AuthService.self).noteKey(of: session)
+            monitor.services.auth.noteKey(of: session)
             if session.isAuthenticated { monitor.formerAddressKeeper.noteArrival(of: session) }
         }
     }
@@ -64,7 +64,7 @@ final class SessionTable: MonitorComponent {
     func authenticated(_ session: Session, withMonMap epoch: UInt32) {
         environment.didAuthenticate(session.connection)
         monitor.formerAddressKeeper.noteArrival(of: session)
-        if epoch < monmap.epoch { monitor.sendMonMap(to: session) }
+        if epoch < monmap.epoch { monitor.services.monMaps.send(to: session) }
         environment.log(10, .mon, "session \(session.name) authenticated as \(session.authName)")
     }
 
@@ -111,7 +111,7 @@ final class SessionTable: MonitorComponent {
     /// Schedules the closing of client sessions in case this monitor stays out of the quorum for too long.
     func scheduleOutOfQuorumCheck() {
         // The margin is needed because the monitor leaves the quorum just after this call.
-        _ = monitor.schedule(after: outOfQuorumTimeout + .milliseconds(100)) { [self] in
+        _ = monitor.turns.schedule(after: outOfQuorumTimeout + .milliseconds(100)) { [self] in
             if monitor.state != .shutdown, isOutForTooLong { tick() }
         }
     }
@@ -156,7 +156,7 @@ final class SessionTable: MonitorComponent {
     /// Revokes a session whose key was removed or replaced; otherwise applies the entity's current
     /// capabilities.
     private func checkKey(of session: Session) {
-        guard let key = session.provenKey, let keys = monitor.service(AuthService.self).keyServer else {
+        guard let key = session.provenKey, let keys = monitor.services.auth.keyServer else {
             return
         }
         guard let auth = keys.auth(of: session.authName),
@@ -175,7 +175,7 @@ final class SessionTable: MonitorComponent {
         )
         session.revoke()
         // The delay lets a client that has removed its own key receive the reply.
-        _ = monitor.schedule(after: .seconds(1)) { [self] in
+        _ = monitor.turns.schedule(after: .seconds(1)) { [self] in
             guard monitor.state != .shutdown, !session.isAuthenticated,
                 sessions[session.connection] === session
             else {
@@ -184,4 +184,12 @@ final class SessionTable: MonitorComponent {
             end(session)
         }
     }
+}
+
+extension SessionTable: SessionsView {
+    var combinedFeatureMap: FeatureMap { monitor.combinedFeatureMap }
+    var unsentBytes: Int { environment.unsentBytes }
+
+    subscript(connection: ConnectionID) -> Session? { sessions[connection] }
+    func silence(of connection: ConnectionID) -> Duration? { environment.silence(of: connection) }
 }

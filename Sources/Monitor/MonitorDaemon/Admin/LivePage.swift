@@ -1,7 +1,6 @@
 import CephEncoding
 import Consensus
 import Monitor
-import MonitorServices
 import NIOCore
 import StatusPage
 
@@ -39,9 +38,9 @@ final class LivePage {
         let now = NIODeadline.now()
         if let made, now - made.time < .seconds(1) { return made.data }
         probeAbsentMonitors(now)
-        let map = monitor.service(OSDMapService.self).map
+        let map = monitor.services.osdMaps.map
         if osds?.epoch != map.epoch { osds = OSDPicture(map) }
-        let log = monitor.service(LogService.self)
+        let log = monitor.services.log
         if events?.version != log.lastCommitted { events = EventPicture(log, after: events) }
         var picture = ClusterOverview(of: monitor, osds: osds, events: events)
         picture.absences = absences

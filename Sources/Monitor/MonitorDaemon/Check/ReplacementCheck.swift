@@ -5,7 +5,6 @@ import CephMessages
 import Consensus
 import Messenger
 import Monitor
-import MonitorServices
 import MonitorStore
 import NIOCore
 import NIOPosix
@@ -140,7 +139,7 @@ struct ReplacementCheck {
         guard AuthPolicy(options: monitor.options).clusterMethods.contains(.cephx) else {
             return add("key", .passed, "monitors do not use cephx")
         }
-        let auth = monitor.service(AuthService.self)
+        let auth = monitor.services.auth
         auth.keyring = keyring
         guard auth.auth(of: AuthEntityName(.mon)) == nil else {
             return add("key", .passed, "found the mon. key")

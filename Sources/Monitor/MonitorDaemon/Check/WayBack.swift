@@ -52,7 +52,7 @@ enum WayBack: Equatable {
         let policy = AuthPolicy(options: monitor.options)
         guard (policy.clusterMethods + policy.serviceMethods).contains(.cephx) else { return nil }
         let (path, own) = ("\(configuration.dataDirectory)/keyring", AuthEntityName(.mon))
-        var keys = monitor.service(AuthService.self).keyServer?.data.secrets ?? [:]
+        var keys = monitor.services.auth.keyServer?.data.secrets ?? [:]
         let file = FileSystem.contents(ofRegularFile: path).flatMap {
             try? KeyRing(text: String(cephBytes: $0))
         }

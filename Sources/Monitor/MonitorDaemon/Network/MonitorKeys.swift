@@ -2,7 +2,6 @@ import CephAuth
 import CephCluster
 import CephEncoding
 import Monitor
-import MonitorServices
 import NIOConcurrencyHelpers
 import NIOCore
 
@@ -52,7 +51,7 @@ final class KeySnapshot: Sendable {
                 if let id = stock.take(at: .now()) { return use(id) }
                 loop.execute {
                     guard let monitor = monitor() else { return }
-                    let auth = monitor.service(AuthService.self)
+                    let auth = monitor.services.auth
                     monitor.turn {
                         auth.allocateGlobalID(use)
                         stock.refill(at: .now(), from: auth.spareGlobalIDs)

@@ -2,7 +2,6 @@ import CephAuth
 import CephCluster
 import CephEncoding
 import Monitor
-import MonitorServices
 import NIOCore
 import NIOPosix
 
@@ -81,7 +80,7 @@ extension MonitorDaemon {
         else {
             return nil
         }
-        let keys = monitor.service(AuthService.self).keyServer
+        let keys = monitor.services.auth.keyServer
         return RepairFiles.Settings(
             monMap: CephEncoder.encode(monitor.monmap, level: monitor.release),
             isEnabled: monitor.tunables.selfRepair,

@@ -56,9 +56,9 @@ struct AuthEntityCommands: AuthCommands {
             Result { () throws(KeyRingError) in try KeyRing(bytes: input) }
         }
         guard call.input.readableBytes > 256 << 10 else { return parse() }
-        call.context.environment.compute(parse) { [context = call.context, request = call.request] parsed in
+        context.scheduler.compute(parse) { [context, request = call.request] parsed in
             request.keyring = parsed
-            if context.state != .shutdown { context.redispatch(request) }
+            context.emit(.redispatch(request))
         }
         return nil
     }

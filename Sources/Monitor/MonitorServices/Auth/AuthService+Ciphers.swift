@@ -8,19 +8,8 @@ import CephEncoding
 extension AuthService {
     /// The monmap's settings; nil in clusters whose monitors have none.
     var ciphers: CipherSettings? {
-        guard context.monmap.epoch > 0 else { return initialCiphers }
+        guard context.monmap.epoch > 0 else { return .initial(for: context, store: store) }
         return context.monmap.hasCiphers ? context.monmap.ciphers : nil
-    }
-
-    /// The cipher settings of a new cluster. They allow every key that was given to `mkfs`.
-    var initialCiphers: CipherSettings? {
-        guard context.release >= .tentacle,
-            MonFeatures.backported(to: context.version.numbers).contains(.cephxAES256K)
-        else { return nil }
-        var ciphers = CipherSettings.strict
-        let given = (try? initialKeyring())?.keys.values ?? []
-        if given.contains(where: { !$0.key.kind.isSecure }) { ciphers.allowed = [.aes, .aes256k] }
-        return ciphers
     }
 
     /// Publishes the new settings to the threads that authenticate connections.

@@ -25,7 +25,7 @@ extension AuthService {
         case .needsGlobalID:
             allocateGlobalID { [self] id in
                 guard let id else { return }
-                context.settle(request, self) { authenticate(message, request, newGlobalID: id) }
+                context.scheduler.resume(request) { authenticate(message, request, newGlobalID: id) }
             }
             return .later
         }
@@ -58,7 +58,7 @@ extension AuthService {
         // A running daemon first uses its rotated key when it renews its ticket.
         noteKey(of: request.session)
         if !wasAuthenticated {
-            context.sessionAuthenticated(request.session, withMonMap: monMapEpoch)
+            context.emit(.authenticated(request.session, monMapEpoch: monMapEpoch))
         }
     }
 }

@@ -34,6 +34,20 @@ package final class AuthService: ServiceState, PaxosService {
     /// Called with the keys when they have changed, because other threads authenticate connections.
     package var onKeysChanged: ((KeyServer?) -> Void)?
 
+    let monMaps: any MonMapEditor
+    let acceptsClients: () -> Bool
+    let hasFault: (InjectedFault) -> Bool
+
+    init(
+        context: ServiceContext, monMaps: any MonMapEditor, acceptsClients: @escaping () -> Bool,
+        hasFault: @escaping (InjectedFault) -> Bool
+    ) {
+        self.monMaps = monMaps
+        self.acceptsClients = acceptsClients
+        self.hasFault = hasFault
+        super.init(context: context, name: "auth")
+    }
+
     package static var commands: [Command] {
         [
             AuthReadCommands.commands, AuthEntityCommands.commands, FSAuthorizeCommand.commands,
@@ -77,10 +91,10 @@ package final class AuthService: ServiceState, PaxosService {
             if next == 1 { forgetInitialKeyring() }
         }
         globalIDs.maximum = state.maxGlobalID
-        if context.hasFault(.trustOwnGlobalIDs) { settleGlobalIDs() }
+        if hasFault(.trustOwnGlobalIDs) { settleGlobalIDs() }
         forgetReplacedKeys()
         onKeysChanged?(keyServer)
-        context.keysChanged()
+        context.emit(.keysCommitted)
         grantWaitingGlobalIDs()
     }
 
@@ -88,32 +102,20 @@ package final class AuthService: ServiceState, PaxosService {
     private func forgetInitialKeyring() {
         var transaction = StoreTransaction()
         transaction.erase(MonitorKeys.mkfs, "keyring")
-        environment.submit(transaction, sync: false) { [context] error in
-            if let error { context.fail("the store cannot be written: \(error)") }
-        }
+        context.emit(.writeLocally(transaction))
     }
 
     package func createInitial() throws {
         try createPending()
         rotateIfDue()
         if policy.clusterMethods.contains(.cephx) || policy.serviceMethods.contains(.cephx) {
-            var initial = try initialKeyring()
+            var initial = try KeyRing.initial(in: store)
             var random = random
             initial.addMissingInitialKeys(ciphers?.preferred ?? .aes, now: environment.now, using: &random)
             for (name, auth) in initial.keys { try add(.add(name, auth)) }
         }
         pending.append(.globalID(max: AuthFull.firstGlobalID))
         pendingMaxGlobalID = AuthFull.firstGlobalID
-    }
-
-    /// The keyring that mkfs was given.
-    func initialKeyring() throws -> KeyRing {
-        guard let value = try store.value(of: StoreKey(MonitorKeys.mkfs, "keyring")) else { return KeyRing() }
-        do throws(KeyRingError) {
-            return try KeyRing(bytes: value)
-        } catch {
-            throw MonitorStartError("mkfs/keyring cannot be read: \(error)")
-        }
     }
 
     package func createPending() throws {
@@ -214,7 +216,7 @@ package final class AuthService: ServiceState, PaxosService {
 
     package func tick() {
         guard isWriteable else { return }
-        let rotated = context.agreedTime != nil && rotateIfDue()
+        let rotated = context.quorum.agreedTime != nil && rotateIfDue()
         let extended = extendGlobalIDsIfDue()
         var replaced = false
         do {
@@ -232,14 +234,14 @@ package final class AuthService: ServiceState, PaxosService {
             return paxos.waitForActive { [self] reason in if reason == .ready { onActive() } }
         }
         settleGlobalIDs()
-        if context.isPeon, !waitingForGlobalIDs.isEmpty { askForGlobalIDs() }
-        guard context.isLeader else { return }
+        if context.quorum.isPeon, !waitingForGlobalIDs.isEmpty { askForGlobalIDs() }
+        guard context.quorum.isLeader else { return }
         tick()
     }
 
     /// The time by which service keys rotate. If the clocks are tied, the earlier one counts, unless it precedes the newest key.
     var rotationTime: UTime {
-        guard let agreed = context.agreedTime else { return environment.now }
+        guard let agreed = context.quorum.agreedTime else { return environment.now }
         return newestServiceKey(of: state.keys) <= agreed.lowerBound ? agreed.lowerBound : agreed.upperBound
     }
 
@@ -268,17 +270,17 @@ package final class AuthService: ServiceState, PaxosService {
     // MARK: Global ids
 
     package func tickAsMember() {
-        if context.isPeon {
+        if context.quorum.isPeon {
             let used = usedPendingKeys
-            if !used.isEmpty { context.sendToLeader(MMonUsedPendingKeys(keys: used)) }
+            if !used.isEmpty { context.emit(.sendToLeader(MMonUsedPendingKeys(keys: used))) }
         }
         // Request ids before they run out. This also repeats a request that the leader missed.
-        guard context.isPeon, globalIDs.last &+ preallocated / 2 >= globalIDs.maximum else { return }
+        guard context.quorum.isPeon, globalIDs.last &+ preallocated / 2 >= globalIDs.maximum else { return }
         askForGlobalIDs()
     }
 
     private func askForGlobalIDs() {
-        context.sendToLeader(MMonGlobalID(oldMaxID: globalIDs.maximum))
+        context.emit(.sendToLeader(MMonGlobalID(oldMaxID: globalIDs.maximum)))
     }
 
     /// `mon_globalid_prealloc`, clamped. With too few ids no client could authenticate, even to reset the option; with
@@ -291,16 +293,16 @@ package final class AuthService: ServiceState, PaxosService {
     /// gets nil if there is no quorum.
     package func allocateGlobalID(_ use: @escaping (UInt64?) -> Void) {
         // A client that was sent to another monitor must not be accepted here again immediately.
-        guard !context.isOutForTooLong else { return use(nil) }
+        guard acceptsClients() else { return use(nil) }
         if let id = takeGlobalID() {
             use(id)
             // Extend the range before it runs out.
-            if context.isLeader, isWriteable, extendGlobalIDsIfDue() { proposeNow() }
+            if context.quorum.isLeader, isWriteable, extendGlobalIDsIfDue() { proposeNow() }
             return
         }
-        guard context.isInQuorum, waitingForGlobalIDs.count < 10_000 else { return use(nil) }
+        guard context.quorum.isFormed, waitingForGlobalIDs.count < 10_000 else { return use(nil) }
         waitingForGlobalIDs.append(use)
-        if context.isLeader {
+        if context.quorum.isLeader {
             if isWriteable, extendGlobalIDsIfDue() { proposeNow() }
         } else {
             if waitingForGlobalIDs.count == 1 { askForGlobalIDs() }
@@ -309,15 +311,15 @@ package final class AuthService: ServiceState, PaxosService {
 
     /// Allocates up to `count` unused global ids, without waiting for a commit.
     package func spareGlobalIDs(_ count: Int) -> [UInt64] {
-        guard !context.isOutForTooLong else { return [] }
+        guard acceptsClients() else { return [] }
         return (0..<count).compactMap { _ in takeGlobalID() }
     }
 
     private func takeGlobalID() -> UInt64? {
-        globalIDs.next(rank: context.rank, of: context.monmap.count)
+        globalIDs.next(rank: context.quorum.rank, of: context.monmap.count)
     }
 
-    private func settleGlobalIDs() { globalIDs.settle(rank: context.rank, of: context.monmap.count) }
+    private func settleGlobalIDs() { globalIDs.settle(rank: context.quorum.rank, of: context.monmap.count) }
 
     private func grantWaitingGlobalIDs() {
         while !waitingForGlobalIDs.isEmpty, let id = takeGlobalID() { waitingForGlobalIDs.removeFirst()(id) }

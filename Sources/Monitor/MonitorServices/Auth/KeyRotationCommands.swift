@@ -47,7 +47,7 @@ struct KeyRotationCommands: AuthCommands {
     /// Regenerates all keys that seal service tickets, which invalidates older tickets. Auth tickets stay valid,
     /// because clients need them to request new service tickets.
     private func replaceServiceKeys() throws {
-        let monMaps = context.service(MonMapService.self)
+        let monMaps = service.monMaps
         try monMaps.mustBeWriteable()
         var kept = service.pendingKeys
         kept.rotatingSecrets = CephMap(

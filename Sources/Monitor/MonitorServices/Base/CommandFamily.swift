@@ -16,13 +16,6 @@ extension CommandFamily {
         .read(prefix) { (service: Service, call) in try body(Self(service: service), call) }
     }
 
-    /// A command that reads the service's state and may have a long reply (``Documents``).
-    static func document(
-        _ prefix: String, _ body: @escaping @Sendable (Self, CommandCall) throws -> Documents.Writer
-    ) -> Command {
-        .document(prefix) { (service: Service, call) in try body(Self(service: service), call) }
-    }
-
     /// A command that changes the service's pending state.
     static func write(
         _ prefix: String, _ body: @escaping @Sendable (Self, CommandCall) throws -> RequestOutcome

@@ -12,10 +12,11 @@ extension PaxosService {
     /// would be proposed again forever.
     private static var longestProposal: UInt64 { 100 << 20 }
 
-    package func encodeProposal() throws -> StoreTransaction {
+    /// - Parameter prefixes: the store prefixes that have version counters.
+    package func encodeProposal(checkingCountersOf prefixes: Set<String>) throws -> StoreTransaction {
         isProposalDue = false
         cancelProposalTimer()
-        context.beginPart(.step("encoding", of: name))
+        context.scheduler.begin(.step("encoding", of: name))
         pace.begin(at: environment.monotonicTime)
         var changes = StoreTransaction()
         if shouldStashFull() { try encodeFull(into: &changes) }
@@ -28,8 +29,8 @@ extension PaxosService {
         }
         try read(changes)
         var asCommitted = CommittedChanges()
-        try asCommitted.note(changes, countersOf: context.prefixesWithCounters)
-        _ = try changes.record(HealthCheckMap.self, HealthService.prefix, name)
+        try asCommitted.note(changes, countersOf: prefixes)
+        _ = try changes.record(HealthCheckMap.self, StoredHealth.prefix, name)
         return changes
     }
 
@@ -43,7 +44,7 @@ extension PaxosService {
         do {
             try createPending()
         } catch {
-            return context.fail("service \(name): \(error)")
+            return context.emit(.fail("service \(name): \(error)"))
         }
         for action in waitingForFinishedProposal.takeAll() + waitingForCommit.takeAll() { action(.again) }
     }
@@ -56,7 +57,7 @@ extension PaxosService {
         singleRounds = max(singleRounds - 1, 0)
         guard !changes.isEmpty else {
             if lastCommitted == 0 {
-                return context.fail("service \(name) has no initial state to propose")
+                return context.emit(.fail("service \(name) has no initial state to propose"))
             }
             return proposalFinished()
         }
@@ -65,7 +66,7 @@ extension PaxosService {
         isProposing = true
         context.environment.log(10, .mon, "service \(name) proposes \(changes.operations.count) changes")
         let began = environment.monotonicTime
-        paxos.queue(changes) { [self] reason in
+        paxos.propose(changes) { [self] reason in
             guard reason == .ready else { return }
             isProposing = false
             let now = environment.monotonicTime
@@ -73,11 +74,10 @@ extension PaxosService {
                 at: now, after: now - began, answered: requests, waiting: waitingForFinishedProposal.count)
             proposalFinished()
         }
-        paxos.triggerPropose()
     }
 
     private func proposalFinished() {
-        context.beginPart(.step("the replies", of: name))
+        context.scheduler.begin(.step("the replies", of: name))
         let committed = waitingForCommit.takeAll()
         activate()
         for action in committed { action(.ready) }

@@ -1,4 +1,3 @@
-import CephCommands
 import Consensus
 import MonitorStore
 
@@ -35,7 +34,7 @@ extension PaxosService {
         guard isActive else {
             return paxos.waitForActive { [self] reason in if reason == .ready { activate() } }
         }
-        if context.isLeader {
+        if context.quorum.isLeader {
             do {
                 if !hasPending { try makePending() }
                 if lastCommitted == 0, hasInitialState {
@@ -43,7 +42,7 @@ extension PaxosService {
                     return proposeNow()
                 }
             } catch {
-                return context.fail("service \(name): \(error)")
+                return context.emit(.fail("service \(name): \(error)"))
             }
         } else {
             hasPending = false
@@ -62,7 +61,7 @@ extension PaxosService {
 
     /// Calls `action` when a read is worth retrying. The service may still be unreadable then.
     package func whenReadable(_ version: UInt64, _ action: @escaping Waiters.Action) {
-        if isProposing || (paxos.isReadable() && (version > lastCommitted || lastCommitted == 0)) {
+        if isProposing || (paxos.isReadable(0) && (version > lastCommitted || lastCommitted == 0)) {
             waitingForFinishedProposal.add(action)
         } else {
             paxos.waitForReadable(action)
@@ -84,14 +83,8 @@ extension PaxosService {
 
     // MARK: Proposing
 
-    /// Records that a request has changed the pending state, so that the proposed value carries the request's
-    /// mark.
-    /// - Parameter reply: the reply that the client will get.
-    package func note(_ request: Request, _ reply: CommandReply? = nil) {
-        // In a quorum of one there is no peon that could retry the request, so no mark is needed.
-        guard context.quorum.count > 1, let mark = context.requestMark(request, reply) else { return }
-        marks.append(mark)
-    }
+    /// Makes the proposed value carry the mark of a request that has changed the pending state.
+    package func add(_ mark: RequestMark) { marks.append(mark) }
 
     /// How long changes wait to be batched with others (``VersionPace``).
     package var gatheringDelay: Duration {
@@ -113,7 +106,7 @@ extension PaxosService {
         let due = environment.monotonicTime + delay
         if let proposalTimer, proposalTimer.due <= due + VersionPace.shortestWait { return }
         cancelProposalTimer()
-        let timer = context.schedule(after: delay) { [self] in
+        let timer = context.scheduler.schedule(after: delay) { [self] in
             proposalTimer = nil
             proposeNow()
         }
@@ -129,7 +122,7 @@ extension PaxosService {
     private func markProposalDue() {
         guard !isProposalDue else { return }
         isProposalDue = true
-        context.proposeDueServices()
+        context.emit(.proposalDue)
     }
 
     /// Makes the current request, and all later ones, wait in order until the due proposal is committed.
@@ -141,13 +134,7 @@ extension PaxosService {
 
     /// Records that the current request has changed the pending state.
     private func noteChanger() {
-        guard let request = context.handledRequest, changers.last !== request else { return }
+        guard let request = context.scheduler.currentRequest, changers.last !== request else { return }
         changers.append(request)
     }
-}
-
-extension PaxosService {
-    /// Makes a request wait until this service is writeable. For handlers that change a second service
-    /// besides their own.
-    func mustBeWriteable() throws(Retry) { if !isWriteable { throw .whenWriteable(self) } }
 }

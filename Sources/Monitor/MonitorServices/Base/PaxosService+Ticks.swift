@@ -11,18 +11,18 @@ extension PaxosService {
 
     /// Runs a skipped tick between a commit and the next proposal.
     func runSkippedTick() {
-        guard isTickDue, context.isLeader, isWriteable else { return }
+        guard isTickDue, context.quorum.isLeader, isWriteable else { return }
         tickAsLeader()
         trimIfDueOnTick()
     }
 
     /// Repeats the tick when `other` becomes writeable. For ticks that also change a second service.
-    func repeatTick(whenWriteable other: any PaxosService) {
+    func repeatTick(whenWriteable other: any WriteableService) {
         guard !isTickWaiting else { return }
         isTickWaiting = true
         other.whenWriteable { [self] reason in
             isTickWaiting = false
-            if reason == .ready, context.isLeader { tickAsLeader() }
+            if reason == .ready, context.quorum.isLeader { tickAsLeader() }
         }
     }
 }

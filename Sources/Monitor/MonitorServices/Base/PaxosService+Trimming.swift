@@ -4,7 +4,7 @@ import MonitorStore
 extension PaxosService {
     /// Proposes a trim if one is due and this monitor is the leader (`maybe_trim`).
     package func trimIfDueOnTick() {
-        if context.isLeader { trimIfDue() }
+        if context.quorum.isLeader { trimIfDue() }
     }
 
     private func trimIfDue() {
@@ -26,8 +26,7 @@ extension PaxosService {
                 return
             }
             try encodeTrimExtra(into: &transaction, first: end)
-            context.paxos.queue(transaction) { _ in }
-            paxos.triggerPropose()
+            context.paxos.propose(transaction) { _ in }
         } catch {
             environment.log(0, .mon, "service \(name): trim failed: \(error)")
         }

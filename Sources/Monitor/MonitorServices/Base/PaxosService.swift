@@ -16,7 +16,7 @@ import MonitorStore
 ///
 /// Unlike in Ceph, a proposal starts at the end of a turn, after every request that was waiting for the
 /// service has been handled. All requests that queue up during one round therefore share the next round.
-package protocol PaxosService: ServiceState {
+package protocol PaxosService: ServiceState, WriteableService {
     // MARK: State
 
     /// Reads the changes committed since the last call. Called at startup and after every commit that changes
@@ -161,7 +161,7 @@ extension PaxosService {
 
 extension PaxosService {
     /// Whether the service's state may be read at `version` or later.
-    package func isReadable(_ version: UInt64 = 0) -> Bool { hasCommitted(version) && paxos.isReadable() }
+    package func isReadable(_ version: UInt64 = 0) -> Bool { hasCommitted(version) && paxos.isReadable(0) }
 
     /// A service without an initial state is complete, and empty, before its first version.
     package func hasCommitted(_ version: UInt64) -> Bool {
@@ -193,16 +193,6 @@ extension PaxosService {
         try updateFromPaxos()
     }
 
-    /// Reads the service from the store as a starting monitor does, without trusting any cache.
-    package func reread() throws {
-        context.documents.forget(self)
-        forgetState()
-        try refresh()
-        // Sessions survive a short store sync, and no commit will announce the versions that the sync copied.
-        guard context.state != .initializing, lastCommitted > 0 else { return }
-        context.atEndOfTurn(.publish) { [self] in checkSubscriptions() }
-    }
-
     /// Verifies at startup that the newest version, and the records that the service needs with it, are in
     /// the store.
     package func checkStored() throws {
@@ -215,18 +205,17 @@ extension PaxosService {
 
     package func afterRefresh() {
         postPaxosUpdate()
-        guard context.isPeon else { return }
+        guard context.quorum.isPeon else { return }
         for action in waitingForFinishedProposal.takeAll() { action(.again) }
     }
 
     /// Sends updates to all subscribed sessions (`check_subs`).
-    package func checkSubscriptions() {
-        let sessions = context.sessionsInOrder
-        context.beginPart(.step("publishing", of: name))
+    package func publish(to sessions: [Session]) {
+        context.scheduler.begin(.step("publishing", of: name))
         for start in stride(from: 0, to: sessions.count, by: 64) {
-            context.runOrPostpone { [self] in
+            context.scheduler.runOrPostpone { [self] in
                 // The end of a store sync publishes again.
-                guard context.state != .synchronizing else { return }
+                guard context.quorum.state != .synchronizing else { return }
                 for session in sessions[start...].prefix(64) where !session.isClosed {
                     checkSubscriptions(of: session)
                 }

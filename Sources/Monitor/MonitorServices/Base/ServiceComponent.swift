@@ -1,3 +1,4 @@
+import Consensus
 import MonitorStore
 
 /// A part of a service that is too large for one type.
@@ -7,7 +8,7 @@ protocol ServiceComponent {
 }
 
 extension ServiceComponent {
-    var context: any ServiceContext { service.context }
-    var environment: any Environment { service.environment }
+    var context: ServiceContext { service.context }
+    var environment: any BasicEnvironment { service.environment }
     var store: any KeyValueReader { service.store }
 }

@@ -6,7 +6,7 @@ import NIOCore
 /// The state common to all services: the store prefix, version counters and proposal progress. The hooks are
 /// in ``PaxosService``.
 open class ServiceState {
-    package unowned let context: any ServiceContext
+    package let context: ServiceContext
     /// The service's prefix in the store, such as `osdmap`.
     package let name: String
 
@@ -36,20 +36,25 @@ open class ServiceState {
     /// Whether a tick will be repeated when another service becomes writeable.
     var isTickWaiting = false
 
-    package init(context: any ServiceContext, name: String) {
+    package init(context: ServiceContext, name: String) {
         self.context = context
         self.name = name
     }
 
-    package var environment: any Environment { context.environment }
+    package var environment: any BasicEnvironment { context.environment }
     package var store: any KeyValueReader { context.environment.store }
-    var paxos: Paxos { context.paxos }
+    var paxos: any ProposalChannel { context.paxos }
 
     /// Whether Paxos is running and this service has no proposal in progress.
-    package var isActive: Bool { !isProposing && (paxos.isActive || paxos.isUpdating || paxos.isWriting) }
+    package var isActive: Bool {
+        switch paxos.state {
+        case .active, .updating, .updatingPrevious, .writing, .writingPrevious: !isProposing
+        default: false
+        }
+    }
 
     func cancelProposalTimer() {
-        if let proposalTimer { environment.cancel(proposalTimer.id) }
+        if let proposalTimer { context.scheduler.cancel(proposalTimer.id) }
         proposalTimer = nil
     }
 

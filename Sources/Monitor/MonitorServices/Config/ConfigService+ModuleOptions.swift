@@ -50,7 +50,7 @@ extension ConfigService {
     /// The options of all modules of the active manager, by full name.
     var moduleOptions: [String: ConfigOption] {
         var found: [String: ConfigOption] = [:]
-        for module in context.service(MgrService.self).map.availableModules {
+        for module in managerModules() {
             let siblings = module.options.map(\.key)
             for (_, declared) in module.options {
                 let option = ConfigOption(declared, ofModule: module.name, siblings: siblings)

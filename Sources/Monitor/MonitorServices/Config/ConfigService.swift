@@ -23,10 +23,22 @@ package final class ConfigService: ServiceState, PaxosService {
     /// Keys in a format that this release does not use. They are corrected with the next change, or on the next tick.
     private var pendingCleanup: CephMap<String, ByteBuffer?> = [:]
 
+    let keys: any ConfigKeyStore
+    let crush: () -> MapFacts
+    let managerModules: () -> [ModuleInfo]
+
+    init(
+        context: ServiceContext, keys: any ConfigKeyStore, crush: @escaping () -> MapFacts,
+        managerModules: @escaping () -> [ModuleInfo]
+    ) {
+        self.keys = keys
+        self.crush = crush
+        self.managerModules = managerModules
+        super.init(context: context, name: "config")
+    }
+
     package static var commands: [Command] { configCommands }
     package func handles(_ message: any CephMessage) -> Bool { message is MGetConfig }
-
-    var keys: KeyValueService { context.service(KeyValueService.self) }
 
     // MARK: Loading
 
@@ -58,9 +70,7 @@ package final class ConfigService: ServiceState, PaxosService {
     private func adoptOwnOptions() {
         let identity = context.options.identity
         let values = values(for: identity.name, host: identity.host)
-        let changed = context.applyCentralOptions(values)
-        guard !changed.isEmpty else { return }
-        environment.log(10, .mon, "config changes \(changed.sorted().joined(separator: ", "))")
+        context.emit(.optionsCommitted(values))
     }
 
     // MARK: Lookups
@@ -91,7 +101,7 @@ package final class ConfigService: ServiceState, PaxosService {
     func entityValues(
         for name: AuthEntityName, host: String = "", item: String? = nil, deviceClass: String? = nil
     ) -> CephMap<String, ConfigMap.EntityValue> {
-        let crush = context.service(OSDMapService.self).facts
+        let crush = crush()
         var location = crush.location(ofItemNamed: host)
         if let item { location.merge(crush.location(ofItemNamed: item)) { _, new in new } }
         let number = item != nil ? Int32(name.id) : nil

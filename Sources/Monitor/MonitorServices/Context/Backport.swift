@@ -18,7 +18,7 @@ package enum Backport {
     }
 }
 
-extension ServiceContext {
+extension MonitorSettings {
     /// Whether the Ceph version that this cluster runs has a behavior.
     package func has(_ backport: Backport) -> Bool {
         guard release < .tentacle else { return true }

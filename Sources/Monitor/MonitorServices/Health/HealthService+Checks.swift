@@ -7,19 +7,15 @@ import CephMessages
 extension HealthService {
     /// - Returns: whether there is a change to propose. A peon reports to the leader instead.
     func checkMember() -> Bool {
-        let rank = Int32(clamping: context.rank)
-        var next = HealthCheckMap()
-        checkRepairs(&next)
-        DiskHealth(context: context).check(&next)
+        let rank = Int32(clamping: context.quorum.rank)
+        var next = dependencies.observations.memberChecks
         checkOptions(&next)
-        context.checkSessions(&next)
         checkStoreEngine(&next)
-        UnsupportedRelease.check(context, &next)
         if let known = quorumChecks.checks[rank] ?? (next.isEmpty ? next : nil), known == next {
             return false
         }
-        guard context.isLeader else {
-            context.sendToLeader(MMonHealthChecks(healthChecks: next))
+        guard context.quorum.isLeader else {
+            context.emit(.sendToLeader(MMonHealthChecks(healthChecks: next)))
             return false
         }
         quorumChecks.checks[rank] = next
@@ -37,7 +33,6 @@ extension HealthService {
                 detail: ["mon.\(context.name) has mon_osd_down_out_interval set to 0"])
         }
         guard options.bool(.auth_allow_insecure_global_id_reclaim) else { return }
-        if options.bool(.mon_warn_on_insecure_global_id_reclaim) { checkReclaims(&next) }
         if options.bool(.mon_warn_on_insecure_global_id_reclaim_allowed) {
             next.add(
                 "AUTH_INSECURE_GLOBAL_ID_RECLAIM_ALLOWED", .warning,
@@ -48,34 +43,17 @@ extension HealthService {
         }
     }
 
-    /// Warns of clients that have reclaimed their global id insecurely.
-    private func checkReclaims(_ next: inout HealthCheckMap) {
-        var detail = context.sessionsInOrder.filter {
-            $0.authentication.session?.globalIDStatus == .reclaimInsecure
-        }.map { "\($0.authName) at \($0.addresses) is using insecure global_id reclaim" }
-        guard !detail.isEmpty else { return }
-        let limit = max(1, context.options.int(.mon_health_max_detail))
-        if detail.count >= limit { detail = detail.prefix(limit) + ["..."] }
-        next.add(
-            "AUTH_INSECURE_GLOBAL_ID_RECLAIM", .warning,
-            "client%plurals% %isorare% using insecure global_id reclaim", count: Int64(detail.count),
-            detail: detail)
-    }
-
     /// - Returns: whether there is something new to propose.
     func checkLeader() -> Bool {
-        var next = HealthCheckMap()
+        var next = dependencies.observations.leaderChecks
         checkVersions(&next)
-        let missing = context.monmap.ranks.indices.filter { !context.quorum.contains($0) }
+        let missing = context.monmap.ranks.indices.filter { !context.quorum.members.contains($0) }
         checkQuorum(&next, without: missing)
         checkNetsplits(&next, down: Set(missing.compactMap { context.monmap.name(ofRank: $0) }))
-        context.checkClocks(&next)
         checkMessenger(&next)
-        context.service(OSDMapService.self).storeGuard.addHealthCheck(&next)
+        dependencies.checkStaleStore(&next)
         checkLocations(&next)
-        context.checkScrub(&next)
-        context.checkAbsences(&next)
-        let gone = quorumChecks.checks.keys.filter { !context.quorum.contains(Int($0)) }
+        let gone = quorumChecks.checks.keys.filter { !context.quorum.members.contains(Int($0)) }
         for rank in gone { quorumChecks.checks.removeValue(forKey: rank) }
         guard next != leaderChecks else { return !gone.isEmpty }
         leaderChecks = next
@@ -96,13 +74,15 @@ extension HealthService {
         let detail: [String] = missing.compactMap { rank in
             let info = monmap.info(ofRank: rank)
             if let info, environment.now < info.added.advanced(by: graceOfNew) { return nil }
+            let fault = info.flatMap { dependencies.observations.fault(of: $0.name) }
+            let cause = fault.map { "; it seems that it \($0.text): \($0.advice)" } ?? ""
             return "mon.\(info?.name ?? "?") (rank \(rank)) addr \(info?.publicAddresses.description ?? "")"
-                + " is down (out of quorum)"
+                + " is down (out of quorum)\(cause)"
         }
         guard !detail.isEmpty else { return }
         next.add(
             "MON_DOWN", .warning,
-            "\(missing.count)/\(monmap.count) mons down, quorum \(context.quorumNames.joined(separator: ","))",
+            "\(missing.count)/\(monmap.count) mons down, quorum \(context.quorum.names(in: context.monmap).joined(separator: ","))",
             count: Int64(missing.count), detail: detail)
     }
 
@@ -129,7 +109,7 @@ extension HealthService {
         let since = oldVersionsSince ?? now
         oldVersionsSince = since
         guard now - since > context.options.duration(.mon_warn_older_version_delay) else { return }
-        let versions = context.inventory.daemonsByVersion()
+        let versions = dependencies.daemonsByVersion()
         guard versions.count > 1 else {
             oldVersionsSince = nil
             return
@@ -146,5 +126,12 @@ extension HealthService {
                 daemons.map { $0 + " " }.joined()
                     + (daemons.count == 1 ? "is" : "are") + " running an older version of ceph: \(version)"
             })
+    }
+
+    /// Raises the warning for a peer with a slow disk without waiting for the next tick.
+    package func noteSlowPeer(_ name: String) {
+        guard slowPeerEpochs[name] != context.quorum.epoch, isActive else { return }
+        slowPeerEpochs[name] = context.quorum.epoch
+        tickAsMember()
     }
 }

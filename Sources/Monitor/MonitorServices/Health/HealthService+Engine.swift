@@ -1,3 +1,4 @@
+import CephCluster
 import CephCommon
 import CephEncoding
 import Consensus
@@ -34,7 +35,7 @@ extension HealthService {
 
     /// The cluster's release, if one of its monitors is a `ceph-mon`.
     private var releaseOfCephMonitors: CephRelease? {
-        let monitors = (try? context.storedMonitorMetadata())?.monitors.values ?? []
+        let monitors = (try? MonitorMetadata.stored(in: store))?.monitors.values ?? []
         return monitors.contains { $0[MonitorProgram.metadataKey] == nil } ? context.release : nil
     }
 }

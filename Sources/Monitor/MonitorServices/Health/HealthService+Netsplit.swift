@@ -13,7 +13,7 @@ extension HealthService {
             return
         }
         let ranks = Set(down.compactMap { monmap.rank(of: $0) }.map(Int32.init(clamping:)))
-        let pairs = context.separatedPairs(without: ranks).compactMap {
+        let pairs = dependencies.observations.separatedPairs(without: ranks).compactMap {
             first, second in
             monmap.name(ofRank: Int(first)).flatMap { first in
                 monmap.name(ofRank: Int(second)).map { MonitorPair(first, $0) }
@@ -35,7 +35,7 @@ extension HealthService {
 
     /// The largest bucket that a monitor is in: its region rather than its rack; nil if it has no location.
     private func location(of member: MonInfo) -> String? {
-        let crush = context.osdMap.crush
+        let crush = dependencies.crush()
         return member.crushLocation.max {
             (crush.type(named: $0.key) ?? -1) < (crush.type(named: $1.key) ?? -1)
         }?
@@ -47,7 +47,7 @@ extension HealthService {
     func checkLocations(_ next: inout HealthCheckMap) {
         let monmap = context.monmap
         guard context.has(.monitorLocationCheck), monmap.stretchModeEnabled else { return }
-        let crush = context.osdMap.crush
+        let crush = dependencies.crush()
         let detail = monmap.monitors.filter { $0.key != monmap.tiebreakerMonitor }
             .flatMap(\.value.crushLocation.values).filter { crush.item(named: $0) == nil }
             .map { "CRUSH location \($0) does not exist" }

@@ -2,7 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
-import Consensus
+import CephPlacement
 import MonitorStore
 import NIOCore
 
@@ -20,7 +20,6 @@ import NIOCore
 package final class HealthService: ServiceState, PaxosService {
     /// The election epoch in which each slow peer last caused an update.
     var slowPeerEpochs: [String: UInt32] = [:]
-    static let prefix = "health"
 
     var quorumChecks = QuorumHealth()
     var leaderChecks = HealthCheckMap()
@@ -30,10 +29,6 @@ package final class HealthService: ServiceState, PaxosService {
     package private(set) var mutes: CephMap<String, HealthMute> = [:]
     var pendingMutes: CephMap<String, HealthMute> = [:]
 
-    /// A cache of the stored values. Reading them after each commit would take longer than the commit.
-    private var known: [String: ByteBuffer] = [:]
-    /// The services' stored checks that have been read since the last commit.
-    private var storedChecks: [String: HealthCheckMap] = [:]
     /// The checks that the cluster log has reported.
     private var log = HealthLog()
     /// The last summary in the cluster log.
@@ -51,6 +46,23 @@ package final class HealthService: ServiceState, PaxosService {
     /// Set by the daemon if its store is a LevelDB.
     package var levelDBStore: LevelDBStoreNote?
 
+    struct Dependencies {
+        let observations: any MonitorObservations
+        /// Every service's name, and its committed checks.
+        let sources: () -> [(name: String, checks: () -> HealthCheckMap)]
+        /// The leader's check for OSDs that have newer maps than its store.
+        let checkStaleStore: (inout HealthCheckMap) -> Void
+        let crush: () -> CrushMap
+        let daemonsByVersion: () -> CephMap<String, [String]>
+    }
+
+    let dependencies: Dependencies
+
+    init(context: ServiceContext, _ dependencies: Dependencies) {
+        self.dependencies = dependencies
+        super.init(context: context, name: StoredHealth.prefix)
+    }
+
     package static var commands: [Command] { healthCommands }
 
     // MARK: State
@@ -58,42 +70,21 @@ package final class HealthService: ServiceState, PaxosService {
     package var keepsVersions: Bool { false }
 
     package func checkNewest() throws {
-        for service in context.services { _ = try stored(service.name, HealthCheckMap()) }
+        for service in dependencies.sources() {
+            _ = try context.health.record(service.name, HealthCheckMap())
+        }
     }
 
-    /// - Parameter changes: the committed changes; nil if they are unknown, which clears the cache.
-    package func take(_ changes: CommittedChanges?) {
-        if let changes { known.merge(changes.health) { $1 } } else { known = [:] }
-    }
-
-    package func forgetState() { known = [:] }
+    package func forgetState() { context.health.forget() }
 
     package func updateFromPaxos() throws {
-        storedChecks = [:]
-        committedChecks = (try stored("quorum", QuorumHealth()), try stored("leader", HealthCheckMap()))
-        mutes = try stored("mutes", HealthMutes()).mutes
+        committedChecks = (
+            try context.health.record("quorum", QuorumHealth()),
+            try context.health.record("leader", HealthCheckMap())
+        )
+        mutes = try context.health.record("mutes", HealthMutes()).mutes
         // Other services' commits also write under this prefix, and must not discard the leader's pending checks.
         if !hasPending { (quorumChecks, leaderChecks) = committedChecks }
-    }
-
-    private func stored<T: CephRecord>(_ key: String, _ absent: T) throws -> T {
-        let value = try known[key] ?? value(key) ?? ByteBuffer()
-        known[key] = value
-        guard value.readableBytes > 0 else { return absent }
-        return try CephDecoder.decode(T.self, from: value, named: "\(name)/\(key)")
-    }
-
-    /// A service's committed checks. Unreadable ones count as none, and are logged.
-    func stored(of service: String) -> HealthCheckMap {
-        if let known = storedChecks[service] { return known }
-        var checks = HealthCheckMap()
-        do {
-            checks = try stored(service, HealthCheckMap())
-        } catch {
-            environment.log(0, .mon, "cannot read health/\(service): \(error)")
-        }
-        storedChecks[service] = checks
-        return checks
     }
 
     /// The first version has no checks and no mutes.
@@ -130,7 +121,7 @@ package final class HealthService: ServiceState, PaxosService {
 
     package func prepare(_ request: Request) throws -> RequestOutcome {
         guard let message = request.message.body as? MMonHealthChecks,
-            let rank = context.rank(of: request.session)
+            let rank = dependencies.observations.rank(of: request.session)
         else { return .replied }
         // The peon reports only when its checks have changed.
         quorumChecks.checks[Int32(clamping: rank)] = message.healthChecks
@@ -142,7 +133,7 @@ package final class HealthService: ServiceState, PaxosService {
     /// The checks of all services, and the mutes.
     package var report: HealthReport {
         var all = HealthCheckMap()
-        for service in context.services { all.merge(service.healthChecks()) }
+        for service in dependencies.sources() { all.merge(service.checks()) }
         return HealthReport(checks: all, mutes: mutes)
     }
 
@@ -152,7 +143,7 @@ package final class HealthService: ServiceState, PaxosService {
         if runningSince == nil { runningSince = environment.monotonicTime }
         guard isActive else { return }
         var isChanged = checkMember()
-        guard context.isLeader else { return }
+        guard context.quorum.isLeader else { return }
         if checkLeader() { isChanged = true }
         if checkMutes() { isChanged = true }
         if isChanged { proposeWhenDue() }
@@ -191,13 +182,13 @@ package final class HealthService: ServiceState, PaxosService {
     private var unloggedCodes: Set<String> { context.release >= .tentacle ? Set(mutes.keys) : [] }
 
     /// Logs the transitions when a service's checks change to `updated`.
-    func logTransition(to updated: HealthCheckMap, of service: any PaxosService) {
+    package func logTransition(to updated: HealthCheckMap, of service: String) {
         guard logs else { return }
-        let others = context.services.filter { $0 !== service }
+        let others = dependencies.sources().filter { $0.name != service }
         log.mutedCodes = unloggedCodes
         let lines = log.lines(
-            from: stored(of: service.name), to: updated, now: environment.now, period: logPeriod,
-            othersAreHealthy: others.allSatisfy { $0.healthChecks().isEmpty })
+            from: context.health.checks(of: service), to: updated, now: environment.now, period: logPeriod,
+            othersAreHealthy: others.allSatisfy { $0.checks().isEmpty })
         writeToClusterLog(lines)
     }
 

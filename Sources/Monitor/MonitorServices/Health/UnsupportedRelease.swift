@@ -7,10 +7,10 @@ package enum UnsupportedRelease {
         "swift-ceph-mon supports releases up to \(CephRelease.newest); switch all monitors back to ceph-mon to finish the upgrade"
 
     /// The versions of such releases that daemons run.
-    package static func versions(in context: any ServiceContext) -> [String] {
-        let (inventory, map) = (context.inventory, context.osdMap)
+    package static func versions(in services: ServiceSet) -> [String] {
+        let map = services.osdMaps.map
         // Other checks report unreadable metadata.
-        let others = [inventory.monitors, inventory.managers, inventory.mdsDaemons].flatMap {
+        let others = [services.monitorCensus, services.managers.census, services.fileSystems.census].flatMap {
             (try? $0())?.daemons ?? []
         }
         var versions = Set(others.compactMap { $0.metadata?["ceph_version_short"] })
@@ -18,7 +18,7 @@ package enum UnsupportedRelease {
         var features: Set<UInt64> = []
         for (osd, info) in zip(map.osdNumbers, map.osdXInfos)
         where map.isUp(osd) && features.insert(info.features).inserted {
-            let metadata = try? context.service(OSDMapService.self).metadataStore.metadata(of: osd)
+            let metadata = try? services.osdMaps.metadataStore.metadata(of: osd)
             if let version = metadata?["ceph_version_short"] { versions.insert(version) }
         }
         return versions.filter { Int($0.prefix(while: \.isNumber)) ?? 0 > CephRelease.newest.rawValue }
@@ -31,15 +31,14 @@ package enum UnsupportedRelease {
     }
 
     /// Each member reports for itself, so that a ceph-mon that leads shows the warning too.
-    static func check(_ context: any ServiceContext, _ checks: inout HealthCheckMap) {
-        guard context.hasNewerDaemons, case let versions = versions(in: context),
-            !versions.isEmpty
-        else { return }
+    package static func check(_ services: ServiceSet, _ checks: inout HealthCheckMap) {
+        let versions = versions(in: services)
+        guard !versions.isEmpty else { return }
         checks.add(
             "MON_RELEASE_UNSUPPORTED", .warning,
             "mon%plurals% %names% must be switched back to ceph-mon to finish the upgrade", count: 1,
             detail: [
-                "mon.\(context.name) sees daemons of Ceph \(versions.joined(separator: ", ")): \(advice)"
+                "mon.\(services.context.name) sees daemons of Ceph \(versions.joined(separator: ", ")): \(advice)"
             ])
     }
 }

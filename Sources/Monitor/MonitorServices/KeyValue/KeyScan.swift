@@ -38,11 +38,11 @@ final class KeyScan: @unchecked Sendable {
         -> RequestOutcome
     {
         if try read(bytes: Self.inlineBytes) { return .reply(render(entries)) }
-        let context = call.context
-        context.environment.compute { [self] in
+        let scheduler = call.context.scheduler
+        scheduler.compute { [self] in
             Result { render(try readAll()) }
         } completion: { result in
-            context.turn { context.settle(call.request, nil) { .reply(try result.get()) } }
+            scheduler.resume(call.request) { .reply(try result.get()) }
         }
         return .later
     }

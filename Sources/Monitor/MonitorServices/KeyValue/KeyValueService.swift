@@ -15,6 +15,10 @@ package final class KeyValueService: ServiceState, PaxosService {
     /// The changes of the next version; nil erases a key.
     package private(set) var pending = KeyValueVersion()
 
+    init(context: ServiceContext) {
+        super.init(context: context, name: "kv")
+    }
+
     package static var commands: [Command] { keyValueCommands }
 
     /// Values are read from the store on demand, so there is no state to update or to forget.

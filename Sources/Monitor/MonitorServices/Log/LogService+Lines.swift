@@ -65,7 +65,7 @@ extension LogService {
             ends[line.channel] = number &+ 1
             transaction.put(
                 name, Self.key(line.channel, number),
-                context.encoded(line, features: context.quorumConnectionFeatures))
+                context.encoded(line, features: context.quorum.terms.features))
         }
         var begins: CephMap<String, UInt64> = [:]
         let kept: UInt64 = context.options.int(.mon_log_max)

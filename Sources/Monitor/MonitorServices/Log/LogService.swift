@@ -23,6 +23,13 @@ package final class LogService: ServiceState, PaxosService {
     /// The last version whose lines are in the log files.
     private var writtenTo: UInt64?
 
+    let maxOSD: () -> Int
+
+    init(context: ServiceContext, maxOSD: @escaping () -> Int) {
+        self.maxOSD = maxOSD
+        super.init(context: context, name: "logm")
+    }
+
     package static var commands: [Command] { logCommands }
 
     package func handles(_ message: any CephMessage) -> Bool { message is MLog }
@@ -47,7 +54,7 @@ package final class LogService: ServiceState, PaxosService {
             }
             let version = try CephDecoder.decode(LogVersion.self, from: value, named: "logm/\(next)")
             // When a store has just been opened, its lines are in the files already.
-            if let writtenTo, next > writtenTo { environment.writeClusterLog(version.entries) }
+            if let writtenTo, next > writtenTo { context.emit(.writeLogFile(version.entries)) }
             summary.apply(version, keeping: maxSummary)
         }
         writtenTo = lastCommitted
@@ -59,7 +66,7 @@ package final class LogService: ServiceState, PaxosService {
         pending = []
         add(
             LogEntry(
-                name: AuthEntityName(.mon, context.name), rank: EntityName(.mon, Int64(context.rank)),
+                name: AuthEntityName(.mon, context.name), rank: EntityName(.mon, Int64(context.quorum.rank)),
                 addresses: context.monmap.monitors[context.name]?.publicAddresses ?? EntityAddressVector(),
                 stamp: environment.now, priority: .info, message: "mkfs \(context.monmap.fsid)", channel: ""))
     }
@@ -72,7 +79,7 @@ package final class LogService: ServiceState, PaxosService {
     package func encodePending(into transaction: inout StoreTransaction) throws {
         let version = lastCommitted + 1
         let lines = context.release < .quincy ? LogVersion(pending) : numberedLines(into: &transaction)
-        let value = context.encoded(lines, features: context.quorumConnectionFeatures)
+        let value = context.encoded(lines, features: context.quorum.terms.features)
         put(version, value, into: &transaction)
         putLastCommitted(version, into: &transaction)
     }
@@ -88,20 +95,20 @@ package final class LogService: ServiceState, PaxosService {
     }
 
     package func encodeFull(into transaction: inout StoreTransaction) throws {
-        let value = context.encoded(summary, features: context.quorumConnectionFeatures)
+        let value = context.encoded(summary, features: context.quorum.terms.features)
         putFull(summary.version, value, into: &transaction)
         noteWrittenLines()
     }
 
     package func onShutdown() {
-        if let unsentTimer { environment.cancel(unsentTimer) }
+        if let unsentTimer { context.scheduler.cancel(unsentTimer) }
         noteWrittenLines()
     }
 
     /// Records which lines are in the log files, so that a ceph-mon of 17 or later resumes from there.
     private func noteWrittenLines() {
         guard context.release >= .quincy, let writtenTo else { return }
-        environment.writeFile("external_log_to", "\(writtenTo)\n")
+        context.emit(.writeFile(name: "external_log_to", text: "\(writtenTo)\n"))
     }
 
     package func trimTarget() throws -> UInt64 {
@@ -118,7 +125,7 @@ package final class LogService: ServiceState, PaxosService {
 
     package func proposalDelay() -> Duration? {
         // More versions mean more trims of the Paxos log, whose compactions rewrite a large cluster's osdmaps.
-        let batch = Self.mostLinesAtOnce + Int(context.service(OSDMapService.self).map.maxOSD) / 3
+        let batch = Self.mostLinesAtOnce + maxOSD() / 3
         if pending.count >= batch, !context.tunables.proposeIntervalIsSet { return .zero }
         let most = context.tunables.mostLogEntriesAtOnce
         return most > 0 && pending.count >= most ? .zero : gatheringDelay
@@ -154,7 +161,7 @@ package final class LogService: ServiceState, PaxosService {
         if unsent.count > 10_000 { unsent.removeFirst(unsent.count - 10_000) }
         guard canWait else { return sendAtEndOfTurn() }
         guard unsentTimer == nil else { return }
-        unsentTimer = context.schedule(after: context.tunables.tickInterval) { [self] in
+        unsentTimer = context.scheduler.schedule(after: context.tunables.tickInterval) { [self] in
             unsentTimer = nil
             sendOwnLines()
         }
@@ -163,23 +170,24 @@ package final class LogService: ServiceState, PaxosService {
     private func sendAtEndOfTurn() {
         guard !isSendingDue else { return }
         isSendingDue = true
-        context.atEndOfTurn(.encode) { [self] in
+        context.scheduler.atEndOfTurn(.encode) { [self] in
             isSendingDue = false
             sendOwnLines()
         }
     }
 
     private func sendOwnLines() {
-        guard !unsent.isEmpty, isReadable() || paxos.isWriting else { return }
-        if context.isLeader {
+        guard !unsent.isEmpty, isReadable() || paxos.state == .writing || paxos.state == .writingPrevious
+        else { return }
+        if context.quorum.isLeader {
             guard isWriteable else { return }
             for entry in unsent { add(entry) }
             unsent = []
             proposeWhenDue()
-        } else if context.isPeon {
+        } else if context.quorum.isPeon {
             let entries = unsent
             unsent = []
-            context.sendToLeader(MLog(fsid: context.monmap.fsid, entries: entries))
+            context.emit(.sendToLeader(MLog(fsid: context.monmap.fsid, entries: entries)))
         }
     }
 

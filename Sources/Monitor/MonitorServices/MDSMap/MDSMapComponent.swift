@@ -13,5 +13,5 @@ extension MDSMapComponent {
         nonmutating _modify { yield &service.pending }
     }
 
-    var osdMaps: OSDMapService { service.osdMaps }
+    var osdMaps: any FileSystemPools { service.osdMaps }
 }

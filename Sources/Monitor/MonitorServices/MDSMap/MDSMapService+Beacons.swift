@@ -10,7 +10,7 @@ extension MDSMapService {
         guard beacon.fsid == context.monmap.fsid else { return ignore(request) }
         // An MDS without a port has not bound its address yet.
         guard request.session.addresses.legacyOrFront.socket.port != 0 else { return ignore(request) }
-        guard context.isLeader else { return false }
+        guard context.quorum.isLeader else { return false }
         guard let info = map.info(ofGID: beacon.globalID), let epoch = map.effectiveEpoch(of: info.globalID)
         else {
             if beacon.state == .boot { return false }
@@ -40,13 +40,13 @@ extension MDSMapService {
 
     /// Drops a message without a reply.
     private func ignore(_ request: Request) -> Bool {
-        context.endWithoutReply(request)
+        context.emit(.endWithoutReply(request))
         return true
     }
 
     private func note(_ beacon: MMDSBeacon) {
         lastBeacons[beacon.globalID] = Beacon(
-            time: context.quorumTime, sequence: beacon.sequence)
+            time: context.quorum.time, sequence: beacon.sequence)
     }
 
     private func acknowledge(_ beacon: MMDSBeacon, epoch: UInt32, _ request: Request) {

@@ -5,7 +5,7 @@ import CephEncoding
 
 extension MDSMapService {
     package func tick() {
-        guard context.isLeader, isWriteable else { return }
+        guard context.quorum.isLeader, isWriteable else { return }
         // Replacing an MDS blocklists it.
         if !osdMaps.isWriteable { repeatTick(whenWriteable: osdMaps) }
         var work = TickWork()
@@ -33,7 +33,7 @@ extension MDSMapService {
 
     /// Marks MDS daemons with overdue beacons as laggy, and replaces them.
     private func checkBeacons(_ work: inout TickWork) {
-        let now = context.quorumTime
+        let now = context.quorum.time
         for gid in pending.roles.keys where !lastBeacons.contains(gid) {
             lastBeacons[gid] = Beacon(time: now, sequence: 0)
         }
@@ -58,8 +58,8 @@ extension MDSMapService {
 
     private func silentDaemons(at now: Duration) -> [MDSInfo] {
         // An MDS may be connected to a monitor that is outside the quorum now.
-        let isMonitorDown = context.quorum.count < context.monmap.count
-        let isNewQuorum = environment.monotonicTime - context.quorumSince < settings.beaconMonitorDownGrace
+        let isMonitorDown = context.quorum.members.count < context.monmap.count
+        let isNewQuorum = environment.monotonicTime - context.quorum.since < settings.beaconMonitorDownGrace
         let grace =
             isMonitorDown || isNewQuorum
             ? max(settings.beaconGrace, settings.beaconMonitorDownGrace) : settings.beaconGrace

@@ -43,6 +43,13 @@ package final class MDSMapService: ServiceState, PaxosService {
 
     var settings: MDSMapSettings { MDSMapSettings(options: context.options) }
 
+    let osdMaps: any FileSystemPools
+
+    init(context: ServiceContext, osdMaps: any FileSystemPools) {
+        self.osdMaps = osdMaps
+        super.init(context: context, name: "mdsmap")
+    }
+
     package static var commands: [Command] {
         [
             MDSReadCommands.commands, MDSWriteCommands.commands, FSReadCommands.commands,
@@ -122,7 +129,7 @@ package final class MDSMapService: ServiceState, PaxosService {
         pendingHealth = health
         pendingMetadata = try storedMetadata()
         isMetadataChanged = false
-        guard osdMaps.isReadable() else { return }
+        guard osdMaps.isReadable(0) else { return }
         // Older versions of Ceph let a data pool be removed while it was in use.
         let pools = osdMaps.map.pools
         for fscid in pending.filesystems.keys {
@@ -151,7 +158,7 @@ package final class MDSMapService: ServiceState, PaxosService {
             pending.filesystems[fscid]?.mdsMap.modified = environment.now
         }
         if context.release >= .squid { pending.born = environment.now }
-        let features = context.quorumConnectionFeatures
+        let features = context.quorum.terms.features
         put(version, context.encoded(pending, features: features), into: &transaction)
         putLastCommitted(version, into: &transaction)
         encodeHealth(of: pending.allInfo, into: &transaction)
@@ -160,7 +167,7 @@ package final class MDSMapService: ServiceState, PaxosService {
 
     package func read(_ proposal: StoreTransaction) throws {
         if let next = try next(FSMap.self, in: proposal) {
-            try ReferenceCheck(service: osdMaps).checkPools(of: next, before: map)
+            try osdMaps.checkPools(of: next, before: map)
         }
         _ = try proposal.record(MDSMetadata.self, Self.metadataPrefix, Self.metadataKey)
     }
@@ -222,8 +229,19 @@ package final class MDSMapService: ServiceState, PaxosService {
 
     package func onActive() {
         tick()
-        if context.isLeader { context.clusterLog(.debug, "fsmap \(map.summary)") }
+        if context.quorum.isLeader { context.clusterLog(.debug, "fsmap \(map.summary)") }
     }
 
     package func forgetBeacons() { lastBeacons = [:] }
+
+    package func census() throws -> DaemonCensus {
+        let known = map.allInfo
+        return DaemonCensus(
+            daemons: try storedMetadata().servers.map { gid, metadata in
+                (known[gid]?.name ?? "", metadata)
+            })
+    }
+
+    /// Whether a file system has a pool, or will have it with the pending changes.
+    func usesPool(_ pool: Int64) -> Bool { map.usesPool(pool) || (hasPending && pending.usesPool(pool)) }
 }

@@ -16,7 +16,7 @@ extension MgrService {
         guard let beacon = request.message.body as? MMgrBeacon else { return .replied }
         let before = pending
         if beacon.name == pending.activeName && beacon.gid != pending.activeGID {
-            try osdMapService.mustBeWriteable()
+            try osdMaps.mustBeWriteable()
             context.clusterLog(.info, "Active manager daemon \(beacon.name) restarted")
             dropActive()
         }
@@ -24,7 +24,7 @@ extension MgrService {
             context.clusterLog(.debug, "Standby manager daemon \(beacon.name) restarted")
             dropStandby(old.key)
         }
-        lastBeacons[beacon.gid] = context.quorumTime
+        lastBeacons[beacon.gid] = context.quorum.time
         if pending.activeGID == beacon.gid {
             updateActive(beacon)
         } else if beacon.isAvailable {

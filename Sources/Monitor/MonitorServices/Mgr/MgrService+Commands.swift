@@ -74,12 +74,12 @@ extension MgrService {
         },
         .read("mgr count-metadata") { (service: MgrService, call) in
             let property = try call.arguments.string("property") ?? ""
-            return try service.context.inventory.managers().counts(of: property).reply(
+            return try service.census().counts(of: property).reply(
                 to: call, named: property)
         },
         .read("mgr versions") {
             (service: MgrService, call) in
-            try service.context.inventory.managers().counts(of: "ceph_version")
+            try service.census().counts(of: "ceph_version")
                 .reply(to: call, named: "ceph_version")
         },
     ]
@@ -110,7 +110,7 @@ extension MgrService {
         let number = UInt64(who)
         let isActive = number.map { $0 == pending.activeGID } ?? (who == pending.activeName)
         if isActive && pending.activeGID != 0 {
-            try osdMapService.mustBeWriteable()
+            try osdMaps.mustBeWriteable()
             dropActive()
         } else if let standby = pending.standbys.first(where: { gid, standby in
             number.map { $0 == gid } ?? (standby.name == who)
@@ -201,7 +201,7 @@ extension MgrService {
         }
         let isDown = try CommandArguments.parseBool(try call.arguments.required("val"))
         if isDown, pending.activeGID != 0 {
-            try osdMapService.mustBeWriteable()
+            try osdMaps.mustBeWriteable()
             dropActive()
         }
         pending.isDown = isDown

@@ -25,29 +25,27 @@ extension MgrService {
     /// Sends digests immediately when the health checks change.
     package func postPaxosUpdate() {
         guard digestTimer != nil, isActive else { return }
-        if context.service(HealthService.self).report.checks != sentHealth { sendDigests() }
+        if dependencies.health().checks != sentHealth { sendDigests() }
     }
 
     /// Sends digests to all subscribers, again every `mon_mgr_digest_period`.
     func sendDigests() {
         cancelDigests()
-        let receivers = context.sessions.values.filter { $0.subscriptions["mgrdigest"] != nil }
+        let receivers = dependencies.sessions().filter { $0.subscriptions["mgrdigest"] != nil }
         guard !receivers.isEmpty else {
             sentHealth = nil
             return
         }
         if isActive {
-            let report = context.service(HealthService.self).report
+            let report = dependencies.health()
             sentHealth = report.checks
             let digest = makeDigest(report)
             for session in receivers { context.push(digest, to: session) }
         }
         let period = context.options.duration(.mon_mgr_digest_period)
-        digestTimer = environment.schedule(after: period) { [weak self] in
-            self?.context.turn {
-                self?.digestTimer = nil
-                self?.sendDigests()
-            }
+        digestTimer = context.scheduler.schedule(after: period) { [self] in
+            digestTimer = nil
+            sendDigests()
         }
     }
 
@@ -55,7 +53,7 @@ extension MgrService {
         var health = CephFormatter(.json, level: context.release)
         health.object("health") { report.dump(to: &$0, withDetail: true) }
         var status = CephFormatter(.json, level: context.release)
-        context.dumpStatus(to: &status)
+        dependencies.dumpStatus(&status)
         var digest = MMgrDigest()
         digest.health = health.output
         digest.monStatus = status.output
@@ -63,7 +61,7 @@ extension MgrService {
     }
 
     func cancelDigests() {
-        if let digestTimer { environment.cancel(digestTimer) }
+        if let digestTimer { context.scheduler.cancel(digestTimer) }
         digestTimer = nil
     }
 }

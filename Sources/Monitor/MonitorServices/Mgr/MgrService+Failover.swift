@@ -3,15 +3,15 @@ import CephMessages
 
 /// Replaces the active manager when it fails.
 extension MgrService {
-    var osdMapService: OSDMapService { context.service(OSDMapService.self) }
+    var osdMaps: any OSDBlocklist { dependencies.blocklist }
 
     /// Whether the clients of the old manager can be blocklisted now.
-    var canBlocklist: Bool { osdMapService.isWriteable }
+    var canBlocklist: Bool { osdMaps.isWriteable }
 
     /// Drops the managers whose beacons are overdue (`mon_mgr_beacon_grace`).
     package func tick() {
         guard isWriteable else { return }
-        let now = context.quorumTime
+        let now = context.quorum.time
         // A grace that is shorter than the beacons' period would drop healthy managers.
         let grace = max(
             context.options.duration(.mon_mgr_beacon_grace), context.options.duration(.mgr_tick_period) * 2)
@@ -27,7 +27,7 @@ extension MgrService {
         let before = pending
         for gid in silent where pending.standbys.contains(gid) { dropStandby(gid) }
         if silent.contains(pending.activeGID) {
-            if canBlocklist { replaceActive() } else { repeatTick(whenWriteable: osdMapService) }
+            if canBlocklist { replaceActive() } else { repeatTick(whenWriteable: osdMaps) }
         } else if pending.activeGID == 0 {
             promoteStandby()
         }
@@ -76,8 +76,8 @@ extension MgrService {
     func dropActive() {
         let interval = context.options.float(.mon_mgr_blocklist_interval)
         let until = context.latestNow.advanced(by: Duration(seconds: interval))
-        let epoch = osdMapService.blocklist(pending.activeAddresses, until: until)
-        for client in pending.clients { osdMapService.blocklist(client.addresses, until: until) }
+        let epoch = osdMaps.blocklist(pending.activeAddresses, until: until)
+        for client in pending.clients { osdMaps.blocklist(client.addresses, until: until) }
         pendingMetadataRemovals.insert(pending.activeName)
         pendingMetadata.removeValue(forKey: pending.activeName)
         pending.activeName = ""
@@ -90,7 +90,7 @@ extension MgrService {
         pending.clients.removeAll()
         pending.lastFailureOSDEpoch = epoch
         // Clients must know at once, and the next manager must not wait for its first digest.
-        osdMapService.proposeNow()
+        osdMaps.proposeNow()
         proposeNow()
         cancelDigests()
     }

@@ -41,6 +41,23 @@ package final class MgrService: ServiceState, PaxosService {
     /// The health checks that were last sent to managers.
     var sentHealth: HealthCheckMap?
 
+    struct Dependencies {
+        let blocklist: any OSDBlocklist
+        let osdCount: () -> Int
+        /// The sessions, of which some subscribe to digests.
+        let sessions: () -> [Session]
+        let health: () -> HealthReport
+        /// Writes the output of `mon_status`.
+        let dumpStatus: (inout CephFormatter) -> Void
+    }
+
+    let dependencies: Dependencies
+
+    init(context: ServiceContext, _ dependencies: Dependencies) {
+        self.dependencies = dependencies
+        super.init(context: context, name: "mgr")
+    }
+
     package static var commands: [Command] { mgrCommands }
 
     // MARK: State
@@ -58,9 +75,6 @@ package final class MgrService: ServiceState, PaxosService {
         inactiveSince = map.isAvailable ? nil : environment.now
         let isNewManager = map.isAvailable && (!old.isAvailable || old.activeGID != map.activeGID)
         if old.epoch == 0 || isNewManager { try loadCommands() }
-        // Stored values of module options get their types from the modules. At the start, the config service loads later.
-        guard context.state != .initializing, old.availableModules != map.availableModules else { return }
-        try context.service(ConfigService.self).reload()
     }
 
     private func loadCommands() throws {
@@ -104,7 +118,7 @@ package final class MgrService: ServiceState, PaxosService {
 
     package func encodePending(into transaction: inout StoreTransaction) throws {
         let version = UInt64(pending.epoch)
-        let features = context.quorumConnectionFeatures
+        let features = context.quorum.terms.features
         put(version, context.encoded(pending, features: features), into: &transaction)
         putLastCommitted(version, into: &transaction)
         for (name, metadata) in pendingMetadata {
@@ -139,7 +153,7 @@ package final class MgrService: ServiceState, PaxosService {
     var downStatus: HealthStatus {
         let (now, options) = (environment.now, context.options)
         let grace = options.duration(.mon_mgr_mkfs_grace)
-        guard context.osdMap.osdCount > 0, now > context.monmap.created.advanced(by: grace) else {
+        guard dependencies.osdCount() > 0, now > context.monmap.created.advanced(by: grace) else {
             return .ok
         }
         let inactiveGrace = options.duration(.mon_mgr_inactive_grace)
@@ -157,7 +171,7 @@ package final class MgrService: ServiceState, PaxosService {
     // MARK: Lifecycle
 
     package func onActive() {
-        guard context.isLeader else { return }
+        guard context.quorum.isLeader else { return }
         context.clusterLog(.debug, "mgrmap e\(map.epoch): \(map.statusText(now: environment.now))")
         guard pending.alwaysOnModules != alwaysOnModules else { return }
         pending.alwaysOnModules = alwaysOnModules
@@ -168,7 +182,7 @@ package final class MgrService: ServiceState, PaxosService {
 
     package func onShutdown() { cancelDigests() }
 
-    package func didPublish() { context.mgrMapChanged() }
+    package func didPublish() { context.emit(.mgrMapPublished) }
 
     // MARK: Metadata
 
@@ -176,5 +190,10 @@ package final class MgrService: ServiceState, PaxosService {
     func metadata(of name: String) throws -> DaemonMetadata? {
         guard let value = try store.value(of: StoreKey(Self.metadataPrefix, name)) else { return nil }
         return try DaemonMetadata.decode(from: value)
+    }
+
+    package func census() throws -> DaemonCensus {
+        DaemonCensus(
+            daemons: try map.allNames.map { ($0, try metadata(of: $0)) })
     }
 }

@@ -42,7 +42,7 @@ extension MgrStatService {
         }
         var pools: [(UInt64, PoolAvailability)] = []
         for (pool, unavailable) in pending.digest.unavailablePGs {
-            guard let name = Int64(exactly: pool).flatMap({ context.osdMap.poolNames[$0] }) else { continue }
+            guard let name = Int64(exactly: pool).flatMap({ osdMap().poolNames[$0] }) else { continue }
             var availability =
                 pending.poolAvailability[pool] ?? PoolAvailability(poolName: name, since: now)
             availability.poolName = name
@@ -61,7 +61,7 @@ extension MgrStatService {
                     + " ``true`` then try again.")
         }
         let name = try call.arguments.string("pool") ?? ""
-        guard let pool = context.osdMap.pool(named: name).flatMap(UInt64.init(exactly:)),
+        guard let pool = osdMap().pool(named: name).flatMap(UInt64.init(exactly:)),
             pending.poolAvailability.contains(pool)
         else { throw CommandError(.noEntry, "unrecognized pool '\(name)'") }
         pending.poolAvailability[pool] = PoolAvailability(poolName: name, since: environment.now)

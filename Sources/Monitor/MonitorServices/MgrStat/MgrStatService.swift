@@ -24,6 +24,16 @@ package final class MgrStatService: ServiceState, PaxosService {
     /// When pool availability was last updated, by this monitor's own clock.
     var lastTracking: Duration?
 
+    let osdMap: () -> OSDMap
+    /// The global id of the active manager.
+    let activeManager: () -> UInt64
+
+    init(context: ServiceContext, osdMap: @escaping () -> OSDMap, activeManager: @escaping () -> UInt64) {
+        self.osdMap = osdMap
+        self.activeManager = activeManager
+        super.init(context: context, name: "mgrstat")
+    }
+
     package static var commands: [Command] { availabilityCommands }
 
     // MARK: State
@@ -64,7 +74,7 @@ package final class MgrStatService: ServiceState, PaxosService {
         var written = pending
         written.digest = pending.digest.inHashOrder()
         put(
-            version, context.encoded(written, features: context.quorumConnectionFeatures),
+            version, context.encoded(written, features: context.quorum.terms.features),
             into: &transaction)
         putLastCommitted(version, into: &transaction)
         encodeHealth(pendingChecks, into: &transaction)
@@ -97,7 +107,7 @@ package final class MgrStatService: ServiceState, PaxosService {
             return true
         case let message as MMonMgrReport:
             // The report comes from a manager that is not active any more.
-            let active = context.service(MgrService.self).map.activeGID
+            let active = activeManager()
             return message.gid != 0 && message.gid != active
         default: return true
         }
@@ -119,7 +129,7 @@ package final class MgrStatService: ServiceState, PaxosService {
 
     private func respond(_ message: MStatfs, _ request: Request) {
         guard message.fsid == context.monmap.fsid else { return }
-        let map = context.osdMap
+        let map = osdMap()
         let pool = message.dataPool.flatMap { map.pools[$0] == nil ? nil : $0 }
         if message.dataPool != nil && pool == nil { return }
         let space = digest.space(forPool: pool.flatMap { number in map.poolFacts.first { $0.id == number } })
@@ -140,7 +150,7 @@ package final class MgrStatService: ServiceState, PaxosService {
         reply.fsid = message.fsid
         reply.isPerPool = digest.usesPerPoolStats
         for name in message.pools {
-            guard let pool = context.osdMap.pool(named: name),
+            guard let pool = osdMap().pool(named: name),
                 let stat = digest.poolSum[Int32(truncatingIfNeeded: pool)]
             else { continue }
             reply.poolStats[name] = stat
@@ -159,12 +169,4 @@ package final class MgrStatService: ServiceState, PaxosService {
         subscription.next = UInt64(serviceMap.epoch) + 1
         session.subscriptions["servicemap"] = subscription.isOneTime ? nil : subscription
     }
-}
-
-extension MgrStatService: PoolStatisticsSource {
-    func statistics(ofPool pool: Int64) -> ObjectStatSum? {
-        context.digest.poolSum[Int32(truncatingIfNeeded: pool)]?.stats.sum
-    }
-
-    var purgedSnaps: CephMap<Int64, SnapIntervalSet> { context.digest.purgedSnaps }
 }

@@ -47,11 +47,10 @@ struct MonElectionCommands: MonMapCommands {
             }
             return .propose(CommandReply())
         },
-        write("mon set_new_tiebreaker") { try $0.setTiebreaker($1.arguments) },
     ]
 
     private func requirePinging(_ what: String) throws {
-        guard context.quorumMonFeatures.contains(.electorPinging) else {
+        guard context.quorum.terms.monFeatures.contains(.electorPinging) else {
             throw CommandError(.notSupported, "Not all monitors support \(what); please upgrade first!")
         }
     }
@@ -62,39 +61,8 @@ struct MonElectionCommands: MonMapCommands {
             throw CommandError(.invalid, "You cannot disallow monitors in your current election mode")
         }
         let name = try arguments.required("name")
-        try requireMember(name)
+        try service.requireMember(name)
         return name
     }
 
-    private func setTiebreaker(_ arguments: CommandArguments) throws -> RequestOutcome {
-        guard pending.stretchModeEnabled else {
-            throw CommandError(.invalid, "Stretch mode is not enabled, so there is no tiebreaker")
-        }
-        let name = try arguments.required("name")
-        try requireMember(name)
-        let location = pending.monitors[name]?.crushLocation ?? [:]
-        guard !location.isEmpty else {
-            throw CommandError(.invalid, "mon.\(name) does not have a location specified")
-        }
-        let map = context.osdMap
-        let divider = map.crush.typeNames[map.stretchModeBucket] ?? ""
-        guard let site = location[divider] else {
-            throw CommandError(
-                .invalid,
-                "mon.\(name) has a specificed location, but not a \(divider), which is the stretch divider")
-        }
-        let others = pending.monitors.filter { other, info in
-            other != name && other != pending.tiebreakerMonitor && info.crushLocation[divider] == site
-        }
-        guard others.isEmpty else {
-            throw CommandError(
-                .invalid,
-                "mon.\(name) has location \(site), which matches mons \(others.keys.joined(separator: ","))"
-                    + " on the \(divider) dividing bucket for stretch mode. Pass --yes-i-really-mean-it if"
-                    + " you're sure you want to do this.(You really don't.)")
-        }
-        pending.tiebreakerMonitor = name
-        pending.disallowedLeaders.insert(name)
-        return .propose(CommandReply())
-    }
 }

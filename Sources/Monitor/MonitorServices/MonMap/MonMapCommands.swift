@@ -12,10 +12,6 @@ extension MonMapCommands {
         .reply(CommandReply(status: status, text: ""))
     }
 
-    func requireMember(_ name: String) throws {
-        guard pending.contains(name) else { throw CommandError(.noEntry, "mon.\(name) does not exist") }
-    }
-
     /// The leader's next monmap.
     var pending: MonMap {
         get { service.pending }

@@ -10,7 +10,7 @@ struct MonMapReadCommands: MonMapCommands {
     static let commands: [Command] = [
         read("mon dump") { handler, call in
             let map = try handler.map(call)
-            let quorum = handler.context.quorum.sorted()
+            let quorum = handler.context.quorum.members.sorted()
             let status = "dumped monmap epoch \(map.epoch)"
             guard call.style != nil else {
                 return CommandReply(status: status, output: .streamed(map.text(at: call.release)))
@@ -50,15 +50,15 @@ struct MonMapReadCommands: MonMapCommands {
 
     private func stat(_ call: CommandCall) -> String {
         let map = context.monmap
-        let leader = map.name(ofRank: context.leader) ?? ""
-        let quorum = context.quorum.sorted()
+        let leader = map.name(ofRank: context.quorum.leader) ?? ""
+        let quorum = context.quorum.members.sorted()
         guard call.style != nil else {
             let excluded = map.disallowedLeaders.joined(separator: ",")
             let summary = map.summary + (call.release >= .reef ? " disallowed_leaders: {\(excluded)}" : "")
             return
-                "\(summary), election epoch \(context.electionEpoch), leader \(context.leader) \(leader)"
+                "\(summary), election epoch \(context.quorum.epoch), leader \(context.quorum.leader) \(leader)"
                 + ", quorum \(quorum.map(String.init).joined(separator: ","))"
-                + " \(context.quorumNames.joined(separator: ","))"
+                + " \(context.quorum.names(in: context.monmap).joined(separator: ","))"
         }
         return call.text { formatter in
             formatter.object("monmap") { section in

@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommands
 import CephCommon
 import CephEncoding
 import CephMessages
@@ -11,25 +12,27 @@ package final class MonMapService: ServiceState, PaxosService {
     /// The next map; valid while the leader has a pending state.
     package var pending = MonMap()
 
+    init(context: ServiceContext) {
+        super.init(context: context, name: "monmap")
+    }
+
     package static var commands: [Command] {
         [
             MonMapReadCommands.commands, MonMemberCommands.commands, MonElectionCommands.commands,
-            MonStretchCommands.commands, MonCipherCommands.commands,
+            MonCipherCommands.commands,
         ].flatMap(\.self)
     }
 
-    /// The version that this monitor reports depends on the other monitors' stored metadata.
-    package func forgetState() { context.chooseVersion() }
+    /// The monitor holds the map, because it needs one before the first commit.
+    package func forgetState() {}
 
     package func updateFromPaxos() throws {
         guard lastCommitted > 0 else { return }
-        if UInt64(context.monmap.epoch) < lastCommitted { context.adopt(try committedMap()) }
-        // The remaining steps are needed even if the monitor has already adopted this map from a probe reply.
-        guard context.state != .initializing else { return }
-        // The release and the features decide which options exist.
-        try context.service(ConfigService.self).reload()
+        if UInt64(context.monmap.epoch) < lastCommitted { context.emit(.monMapCommitted(try committedMap())) }
+        // The file is needed even if the monitor has already adopted this map from a probe reply.
+        guard context.quorum.state != .initializing else { return }
         let release = context.monmap.minMonRelease
-        if release != .unknown { environment.writeFile("min_mon_release", "\(release)\n") }
+        if release != .unknown { context.emit(.writeFile(name: "min_mon_release", text: "\(release)\n")) }
     }
 
     private func committedMap() throws -> MonMap {
@@ -43,7 +46,7 @@ package final class MonMapService: ServiceState, PaxosService {
         pending = context.monmap
         pending.epoch = 1
         pending.created = environment.now
-        pending.ciphers = context.service(AuthService.self).initialCiphers ?? CipherSettings()
+        pending.ciphers = .initial(for: context, store: store) ?? CipherSettings()
         pending.lastChanged = pending.created
         pending.minMonRelease = context.release
         // Without initial features, the map gets them once all its monitors are in the quorum, as after an upgrade.
@@ -75,7 +78,7 @@ package final class MonMapService: ServiceState, PaxosService {
         put(version, value, into: &transaction)
         putLastCommitted(version, into: &transaction)
         if version == 1 {
-            context.putNewFingerprint(into: &transaction)
+            transaction.putNewFingerprint(from: environment)
             // Once the first map is committed, the initial copy is not needed any more.
             transaction.erase(MonitorKeys.mkfs, "monmap")
         }
@@ -89,17 +92,17 @@ package final class MonMapService: ServiceState, PaxosService {
 
     package func onActive() {
         // Makes sure that this monitor never forms a quorum of its own again with an old initial map.
-        if lastCommitted >= 1 { context.markJoined() }
-        guard context.isLeader else { return }
+        if lastCommitted >= 1 { context.emit(.joined) }
+        guard context.quorum.isLeader else { return }
         context.clusterLog(.debug, "monmap \(context.monmap.summary)")
         adoptQuorumFeatures()
     }
 
     /// Makes the quorum's features persistent once every monitor is in the quorum (`apply_mon_features`).
     private func adoptQuorumFeatures() {
-        guard isWriteable, context.quorum.count >= context.monmap.count else { return }
-        let features = pending.persistentFeatures.union(context.automaticFeatures)
-        let release = max(pending.minMonRelease, context.quorumMinRelease)
+        guard isWriteable, context.quorum.members.count >= context.monmap.count else { return }
+        let features = pending.persistentFeatures.union(context.quorum.terms.automaticFeatures)
+        let release = max(pending.minMonRelease, context.quorum.terms.release)
         guard features != pending.persistentFeatures || release != pending.minMonRelease else { return }
         pending.persistentFeatures = features
         pending.minMonRelease = release
@@ -110,9 +113,15 @@ package final class MonMapService: ServiceState, PaxosService {
     package func checkSubscriptions(of session: Session) {
         let epoch = UInt64(context.monmap.epoch)
         guard let subscription = session.subscriptions["monmap"], subscription.next <= epoch else { return }
-        context.sendMonMap(to: session)
+        send(to: session)
         session.subscriptions["monmap"] =
             subscription.isOneTime ? nil : Subscription(next: epoch + 1, isOneTime: false)
+    }
+
+    /// Sends the monmap (`send_latest_monmap`).
+    package func send(to session: Session) {
+        context.push(
+            MMonMap(monMap: context.encoded(context.monmap, features: session.features)), to: session)
     }
 
     package func shouldStashFull() -> Bool { false }
@@ -121,7 +130,7 @@ package final class MonMapService: ServiceState, PaxosService {
         formatter.int("monmap_first_committed", firstCommitted)
         formatter.int("monmap_last_committed", lastCommitted)
         formatter.dump("monmap", context.monmap)
-        formatter.ints("quorum", each: "mon", context.quorum.sorted())
+        formatter.ints("quorum", each: "mon", context.quorum.members.sorted())
     }
 
     /// Each change is committed, and the remaining monitors have held a new election, before the next one is
@@ -129,4 +138,8 @@ package final class MonMapService: ServiceState, PaxosService {
     /// (`MonmapMonitor::should_propose`).
     package func proposalDelay() -> Duration? { .zero }
     package var gathersChanges: Bool { false }
+
+    func requireMember(_ name: String) throws {
+        guard pending.contains(name) else { throw CommandError(.noEntry, "mon.\(name) does not exist") }
+    }
 }

@@ -24,14 +24,14 @@ package struct MonMemberCommands: MonMapCommands {
         write("mon set-weight") { handler, call in
             let name = try call.arguments.required("name")
             let weight = try call.arguments.requiredInt("weight")
-            try handler.requireMember(name)
+            try handler.service.requireMember(name)
             handler.pending.update(name) { $0.weight = UInt16(clamping: weight) }
             return .propose(CommandReply())
         },
         write("mon enable-msgr2") { handler, _ in try handler.enableMsgr2() },
         write("mon set_location") { handler, call in
             let name = try call.arguments.required("name")
-            try handler.requireMember(name)
+            try handler.service.requireMember(name)
             let location = try location(try call.arguments.strings("args"))
             handler.pending.update(name) { $0.crushLocation = location }
             return .propose(CommandReply())
@@ -162,16 +162,16 @@ package struct MonMemberCommands: MonMapCommands {
         }
         if !pending.requiredFeatures.contains(feature) { try checkPointRelease(feature) }
         if case let release = feature.impliedRelease, release > context.release,
-            release <= context.quorumReach,
+            release <= context.quorum.terms.newestRelease,
             !pending.requiredFeatures.contains(feature)
         {
             return try raiseLevel(to: release, "setting feature '\(shown)'")
         }
-        guard context.quorumMonFeatures.contains(feature) else {
+        guard context.quorum.terms.monFeatures.contains(feature) else {
             throw CommandError(
                 .invalid,
                 "current quorum does not support feature '\(feature)'; supported features: "
-                    + "\(context.quorumMonFeatures)")
+                    + "\(context.quorum.terms.monFeatures)")
         }
         let status = "setting feature '\(shown)'"
         guard !context.monmap.persistentFeatures.contains(feature) else {
@@ -205,7 +205,7 @@ package struct MonMemberCommands: MonMapCommands {
     }
 
     private func requireAllMonitors(for feature: String) throws {
-        let absent = context.monmap.ranks.filter { !context.quorumNames.contains($0) }
+        let absent = context.monmap.ranks.filter { !context.quorum.names(in: context.monmap).contains($0) }
         guard absent.isEmpty else {
             throw CommandError(
                 .operationNotPermitted,
@@ -217,7 +217,7 @@ package struct MonMemberCommands: MonMapCommands {
     private func setAddresses(_ arguments: CommandArguments) throws -> RequestOutcome {
         let name = try arguments.required("name")
         let text = try arguments.required("addrs")
-        try requireMember(name)
+        try service.requireMember(name)
         guard let given = EntityAddressVector(text, defaultKind: .msgr2) else {
             throw CommandError(.invalid, "failed to parse addrs '\(text)'")
         }

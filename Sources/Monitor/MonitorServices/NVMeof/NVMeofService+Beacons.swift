@@ -11,7 +11,7 @@ extension NVMeofService {
         guard let beacon = request.message.body as? MNVMeofGwBeacon, mayShutClientsOut(request.session),
             leaderStates[GatewayID(group: beacon.group, name: beacon.gateway)]?.lastBeacon != nil
         else { return false }
-        watch(beacon) { $0.lastBeacon = context.quorumTime }
+        watch(beacon) { $0.lastBeacon = context.quorum.time }
         return false
     }
 
@@ -29,7 +29,7 @@ extension NVMeofService {
             return .replied
         }
         // A gateway's clients may have to be blocklisted.
-        try context.service(OSDMapService.self).mustBeWriteable()
+        try osdMaps.mustBeWriteable()
         let before = pending
         let reply =
             beacon.availability == .created
@@ -87,7 +87,7 @@ extension NVMeofService {
         pending.groups[key]?.gateways[name]?.administration.subsystemChanges = NVMeofSubsystemChanges()
         setAddress(Self.address(of: request.session), of: gatewayID)
         watch(beacon) {
-            $0.lastBeacon = context.quorumTime
+            $0.lastBeacon = context.quorum.time
             // Subsystems of a starting gateway are not kept, so later differences would have no basis.
             let isEmpty = beacon.isDifferential && beacon.subsystems.isEmpty
             $0.sequence = isEmpty ? BeaconSequence(emptyAt: beacon.sequence) : BeaconSequence()
@@ -139,7 +139,7 @@ extension NVMeofService {
         _ availability: NVMeofGateway.Availability, of beacon: MNVMeofGwBeacon, at gatewayID: GatewayID
     ) {
         if availability == .available {
-            watch(beacon) { $0.lastBeacon = context.quorumTime }
+            watch(beacon) { $0.lastBeacon = context.quorum.time }
             if pending.groups[gatewayID.group]?.gateways[gatewayID.name]?.availability != .available {
                 let time = environment.monotonicTime + context.options.duration(.mon_nvmeofgw_failback_delay)
                 watch(beacon) { $0.failbackAfter = time }

@@ -76,7 +76,7 @@ extension NVMeofService {
                     .notSupported, "Not all monitors support NVMe-oF gateways; please upgrade first!")
             }
             // Groups that move have their old clients blocklisted.
-            try service.context.service(OSDMapService.self).mustBeWriteable()
+            try service.osdMaps.mustBeWriteable()
             let before = service.pending
             do {
                 try body(service, call, try key(call))
@@ -110,7 +110,7 @@ extension NVMeofService {
             change.beginDeletion(of: name)
         }
         leaderStates[gatewayID, default: LeaderState()].lastBeacon = nil
-        leaderStates[gatewayID]?.beganDeletion = context.quorumTime
+        leaderStates[gatewayID]?.beganDeletion = context.quorum.time
     }
 
     private func set(isDisabled: Bool, _ call: CommandCall, _ key: GroupKey) throws {

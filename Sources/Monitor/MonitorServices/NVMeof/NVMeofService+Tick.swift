@@ -11,7 +11,7 @@ extension NVMeofService {
     package func forgetBeacons() { leaderStates = [:] }
 
     package func onActive() {
-        guard context.isLeader, hasInitialState else { return }
+        guard context.quorum.isLeader, hasInitialState else { return }
         if isNewQuorum { resumeGracePeriods() }
         // Enable differential beacons once all monitors support them, unless an operator has decided.
         let knowsDifferences = context.monmap.requiredFeatures.contains(.nvmeofBeaconDiff)
@@ -24,7 +24,7 @@ extension NVMeofService {
 
     /// Continues the grace periods of serving gateways and of deletions, and starts those that this leader has not seen.
     private func resumeGracePeriods() {
-        let (known, now) = (leaderStates, context.quorumTime)
+        let (known, now) = (leaderStates, context.quorum.time)
         (leaderStates, isNewQuorum) = ([:], false)
         for (key, group) in map.groups {
             for (name, gateway) in group.gateways {
@@ -42,7 +42,6 @@ extension NVMeofService {
     package func tick() {
         guard isWriteable, hasInitialState else { return }
         // A failover blocklists the gateway's clients.
-        let osdMaps = context.service(OSDMapService.self)
         guard osdMaps.isWriteable else { return repeatTick(whenWriteable: osdMaps) }
         let before = pending
         dropSilentGateways()
@@ -65,7 +64,7 @@ extension NVMeofService {
                 guard let last = leaderStates[gatewayID]?.lastBeacon,
                     context.isOverdue(since: last, grace: grace)
                 else { continue }
-                environment.log(1, .mon, "nvmeofgw: no beacon from \(name) for \(context.quorumTime - last)")
+                environment.log(1, .mon, "nvmeofgw: no beacon from \(name) for \(context.quorum.time - last)")
                 leaderStates[gatewayID]?.lastBeacon = nil
                 leaderStates[gatewayID]?.wentDown = now
                 leaderStates[gatewayID]?.sequence = BeaconSequence()
@@ -86,7 +85,7 @@ extension NVMeofService {
                     down.append("NVMeoF Gateway '\(name)' is unavailable.")
                 } else if gateway.availability == .deleting,
                     let began = leaderStates[GatewayID(group: key, name: name)]?.beganDeletion,
-                    context.quorumTime - began > grace
+                    context.quorum.time - began > grace
                 {
                     deleting.append("NVMeoF Gateway '\(name)' is in deleting state.")
                 }

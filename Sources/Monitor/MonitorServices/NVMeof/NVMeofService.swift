@@ -37,6 +37,13 @@ package final class NVMeofService: ServiceState, PaxosService {
     /// For each gateway group, the time until which failovers are suspended.
     var failoversSuspendedUntil: [GroupKey: Duration] = [:]
 
+    let osdMaps: any OSDBlocklist
+
+    init(context: ServiceContext, osdMaps: any OSDBlocklist) {
+        self.osdMaps = osdMaps
+        super.init(context: context, name: "nvmeofgw")
+    }
+
     package static var commands: [Command] { gatewayCommands }
 
     // MARK: State
@@ -93,7 +100,7 @@ package final class NVMeofService: ServiceState, PaxosService {
     /// Changes a group of gateways, and notifies them if the change affects them.
     @discardableResult
     func change<R>(_ key: GroupKey, _ body: (inout NVMeofGroupChange) throws -> R) rethrows -> R {
-        let osdMaps = context.service(OSDMapService.self)
+        let osdMaps = osdMaps
         let now = context.latestNow
         let seconds: Double = context.options.float(.mon_osd_blocklist_default_expire)
         var change = NVMeofGroupChange(

@@ -8,6 +8,16 @@ protocol OSDMapCommands: CommandFamily, OSDMapComponent {}
 
 /// Lookups and edits that several command families need.
 extension OSDMapCommands {
+    /// A command that may have a long reply (``ReplyCache``).
+    /// - Parameter body: selects the data, and returns a closure that renders it on any thread.
+    static func cachedRead(
+        _ prefix: String, _ body: @escaping @Sendable (Self, CommandCall) throws -> ReplyCache.Writer
+    ) -> Command {
+        .reading(prefix) { (service: OSDMapService, call) in
+            try service.replies.reply(call, from: service) { try body(Self(service: service), call) }
+        }
+    }
+
     /// The pool that a command names, which must exist.
     func pool(
         _ call: CommandCall, _ argument: String = "pool"

@@ -19,4 +19,6 @@ extension OSDMapComponent {
     }
 
     var settings: OSDMapSettings { service.settings }
+
+    var sessions: any SessionsView { service.dependencies.sessions }
 }

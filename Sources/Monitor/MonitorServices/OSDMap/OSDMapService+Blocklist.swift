@@ -1,7 +1,13 @@
 import CephEncoding
 
-/// The blocklist, which commands and other services change.
-extension OSDMapService {
+/// The blocklist, for the services that fence their failed daemons.
+protocol OSDBlocklist: WriteableService {
+    /// - Returns: the epoch from which the addresses are blocklisted.
+    @discardableResult
+    func blocklist(_ addresses: EntityAddressVector, until: UTime) -> UInt32
+}
+
+extension OSDMapService: OSDBlocklist {
     /// Blocklists an address until a given time, with the next epoch.
     /// - Returns: that epoch.
     @discardableResult

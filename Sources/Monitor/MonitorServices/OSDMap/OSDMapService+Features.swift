@@ -6,7 +6,7 @@ extension OSDMapService {
     /// (`check_cluster_features`).
     func checkClusterFeatures(_ features: CephFeatures) throws {
         var lacking: [String] = []
-        if !context.quorumConnectionFeatures.contains(features) { lacking.append("the monitor cluster") }
+        if !context.quorum.terms.features.contains(features) { lacking.append("the monitor cluster") }
         let map = map
         for osd in map.osdNumbers where map.isUp(osd) {
             let own = CephFeatures(rawValue: map.osdXInfos[Int(osd)].features)

@@ -7,6 +7,7 @@ import NIOCore
 /// Reads the map from the store after each commit.
 extension OSDMapService {
     package func updateFromPaxos() throws {
+        replies.forget()
         try history.loadManifest()
         guard lastCommitted != UInt64(map.epoch) else { return }
         guard lastCommitted > UInt64(map.epoch) else {
@@ -51,9 +52,7 @@ extension OSDMapService {
         guard try number("full_latest") < newest, try value(fullKey(newest)) != nil else { return }
         var transaction = StoreTransaction()
         putLatestFull(newest, into: &transaction)
-        environment.submit(transaction, sync: false) { [context] error in
-            if let error { context.fail("the store cannot be written: \(error)") }
-        }
+        context.emit(.writeLocally(transaction))
     }
 
     private func decodeFull(_ value: ByteBuffer, _ epoch: UInt64) throws -> OSDMap {
@@ -91,7 +90,7 @@ extension OSDMapService {
         guard let wanted = incremental.fullCRC, wanted != 0 else { return }
         let features =
             incremental.encodeFeatures.isEmpty
-            ? context.quorumConnectionFeatures : incremental.encodeFeatures
+            ? context.quorum.terms.features : incremental.encodeFeatures
         guard encoder.crc(of: map, features: features) != wanted else { return }
         let epoch = UInt64(incremental.epoch)
         guard let full = try value(fullKey(epoch)) else { return }

@@ -1,3 +1,4 @@
+import CephCluster
 import CephEncoding
 
 /// The part of `ceph report` about OSDs (`OSDMonitor::dump_info`).
@@ -41,5 +42,17 @@ extension OSDMapService {
             note(error)
             return [:]
         }
+    }
+
+    /// - Parameter onlyUp: counts only the OSDs that are up, not all that exist and aren't destroyed.
+    /// - Parameter field: a field to read instead of the versions and the host.
+    package func census(onlyUp: Bool, field: String? = nil) throws -> DaemonCensus {
+        let known = try metadataStore.fields(field.map { [$0] } ?? OSDMetadataStore.summaryFields)
+        return DaemonCensus(
+            daemons: map.osdNumbers.filter {
+                onlyUp ? map.isUp($0) : map.exists($0) && !map.state(of: $0).contains(.destroyed)
+            }.map { osd in
+                ("\(osd)", known[osd].map { DaemonMetadata($0) })
+            })
     }
 }

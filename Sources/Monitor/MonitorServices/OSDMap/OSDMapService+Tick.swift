@@ -15,7 +15,7 @@ extension OSDMapService {
             if try history.isPruneDue() { changed = true }
             if timeouts.markDownOSDsOut() { changed = true }
             if expireBlocklist() { changed = true }
-            if try snapshots.takePurgedSnaps(reportedPurgedSnaps) { changed = true }
+            if try snapshots.takePurgedSnaps(dependencies.digest().purgedSnaps) { changed = true }
             if PoolQuotas(service: self).updateQuotaFlags() { changed = true }
             if changed || !pending.newPGTemp.isEmpty { proposeNow() }
         } catch {

@@ -27,6 +27,14 @@ package final class OSDMapService: ServiceState, PaxosService {
     }
     package var onRequirementsChanged: (([EntityType: CephFeatures]) -> Void)?
 
+    let dependencies: Dependencies
+    let replies = ReplyCache()
+
+    init(context: ServiceContext, _ dependencies: Dependencies) {
+        self.dependencies = dependencies
+        super.init(context: context, name: "osdmap")
+    }
+
     // MARK: Components
 
     private(set) lazy var erasureCodes = ErasureCodes(service: self)
@@ -44,6 +52,7 @@ package final class OSDMapService: ServiceState, PaxosService {
     private(set) lazy var drafts = DraftRunner(service: self)
     private(set) lazy var stretch = StretchMode(service: self)
 
+    package var sites: SiteMembership { SiteMembership(service: self) }
     var poolCreation: PoolCreation { PoolCreation(service: self) }
     var poolRules: PoolRules { PoolRules(service: self) }
     var crushValidator: CrushValidator { CrushValidator(service: self) }
@@ -141,7 +150,7 @@ package final class OSDMapService: ServiceState, PaxosService {
 
     /// Makes `crush` the CRUSH map of the next epoch.
     package func setPendingCrush(_ crush: CrushMap) {
-        pending.setCrush(context.encoded(crush, features: context.quorumConnectionFeatures))
+        pending.setCrush(context.encoded(crush, features: context.quorum.terms.features))
     }
 
     /// Changes a pool on top of the pending changes.
@@ -188,7 +197,7 @@ package final class OSDMapService: ServiceState, PaxosService {
     /// A pending full map is proposed immediately, because it would override later changes in the same epoch.
     package func proposalDelay() -> Duration? {
         guard pending.fullMap.readableBytes == 0 else { return .zero }
-        guard let request = context.handledRequest else { return gatheringDelay }
+        guard let request = context.scheduler.currentRequest else { return gatheringDelay }
         return max(
             gatheringDelay, budget.delay(for: .init(request), at: environment.monotonicTime, budgetTerms))
     }
@@ -218,6 +227,9 @@ package final class OSDMapService: ServiceState, PaxosService {
         try history.encodeTrimExtra(into: &transaction, first: first)
     }
 
+    /// The reason why old maps cannot be trimmed; nil if there is none.
+    package var trimObstacle: String? { history.trimObstacle }
+
     // MARK: Subscriptions
 
     package func checkSubscriptions(of session: Session) { publisher.checkSubscriptions(of: session) }
@@ -234,8 +246,8 @@ package final class OSDMapService: ServiceState, PaxosService {
     // MARK: Lifecycle
 
     package func onActive() {
-        if context.isLeader { context.clusterLog(.debug, "osdmap \(map.onelineSummary)") }
-        context.endSessionsFromOtherSites()
+        if context.quorum.isLeader { context.clusterLog(.debug, "osdmap \(map.onelineSummary)") }
+        sites.endSessionsFromOtherSites()
         priorityUpgrade.convertRecoveryPriorities()
         stretch.reconcileSites()
     }

@@ -25,14 +25,14 @@ extension PGMapService {
         },
         query("pg ls") { service, call in
             let pool = try call.arguments.int("pool") ?? -1
-            guard pool < 0 || service.context.osdMap.pools.contains(pool) else {
+            guard pool < 0 || service.osdMap().pools.contains(pool) else {
                 throw CommandError(.noEntry, "pool \(pool) does not exist")
             }
             return try service.list(PGSelection(pool: pool), call)
         },
         query("pg ls-by-pool") { service, call in
             let name = try call.arguments.required("poolstr")
-            guard let pool = service.context.osdMap.pool(named: name) else {
+            guard let pool = service.osdMap().pool(named: name) else {
                 throw CommandError(.noEntry, "pool \(name) does not exist")
             }
             return try service.list(PGSelection(pool: pool), call)

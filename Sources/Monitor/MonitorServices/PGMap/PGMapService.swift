@@ -17,6 +17,13 @@ package final class PGMapService: ServiceState, PaxosService {
     /// The sums of ``map`` together with the OSD map, cached until either changes.
     private var knownDigest: (digest: PGMapDigest, version: UInt64, osdEpoch: UInt32)?
 
+    let osdMap: () -> OSDMap
+
+    init(context: ServiceContext, osdMap: @escaping () -> OSDMap) {
+        self.osdMap = osdMap
+        super.init(context: context, name: "pgmap")
+    }
+
     package static var commands: [Command] { pgCommands }
     /// The service has no initial state; the first report creates it.
     package var hasInitialState: Bool { false }
@@ -28,11 +35,11 @@ package final class PGMapService: ServiceState, PaxosService {
     /// The sums over all PGs; nil while the service is dormant.
     var digest: PGMapDigest? {
         guard hasStatistics else { return nil }
-        let epoch = context.osdMap.epoch
+        let epoch = osdMap().epoch
         if let knownDigest, knownDigest.version == map.version, knownDigest.osdEpoch == epoch {
             return knownDigest.digest
         }
-        let digest = map.makeDigest(for: context.osdMap.pgMapFacts)
+        let digest = map.makeDigest(for: osdMap().pgMapFacts)
         knownDigest = (digest, map.version, epoch)
         return digest
     }
@@ -76,10 +83,10 @@ package final class PGMapService: ServiceState, PaxosService {
     package func encodePending(into transaction: inout StoreTransaction) throws {
         pending.stamp = environment.now
         // The ratios moved into the OSD map with luminous; jewel reads them here.
-        let osdMap = context.osdMap
+        let osdMap = osdMap()
         if map.fullRatio != osdMap.fullRatio { pending.fullRatio = osdMap.fullRatio }
         if map.nearfullRatio != osdMap.nearFullRatio { pending.nearfullRatio = osdMap.nearFullRatio }
-        let (change, edits) = pending.stored(features: context.quorumConnectionFeatures)
+        let (change, edits) = pending.stored(features: context.quorum.terms.features)
         put(pending.version, CephEncoder.encode(change), into: &transaction)
         putLastCommitted(pending.version, into: &transaction)
         for edit in edits {
@@ -100,7 +107,7 @@ package final class PGMapService: ServiceState, PaxosService {
 
     private func health(of map: PGMap) -> HealthCheckMap {
         var checks = HealthCheckMap()
-        let found = PGMapHealth(of: map, osdMap: context.osdMap.pgMapFacts, now: environment.now)
+        let found = PGMapHealth(of: map, osdMap: osdMap().pgMapFacts, now: environment.now)
         for (code, check) in found.checks {
             checks.add(
                 code, check.isError ? .error : .warning, check.summary, count: check.count,
@@ -118,13 +125,13 @@ package final class PGMapService: ServiceState, PaxosService {
     // MARK: OSD map
 
     package func postPaxosUpdate() {
-        guard hasStatistics, context.isLeader, map.lastOSDMapEpoch != context.osdMap.epoch else { return }
-        context.atEndOfTurn(.encode) { [weak self] in self?.tick() }
+        guard hasStatistics, context.quorum.isLeader, map.lastOSDMapEpoch != osdMap().epoch else { return }
+        context.scheduler.atEndOfTurn(.encode) { [weak self] in self?.tick() }
     }
 
     /// Applies the changes of the OSD map to the PG map.
     package func tick() {
-        let osdMap = context.osdMap
+        let osdMap = osdMap()
         guard hasStatistics, isWriteable, map.lastOSDMapEpoch < osdMap.epoch,
             pending.osdMapEpoch < osdMap.epoch
         else { return }
@@ -146,10 +153,10 @@ package final class PGMapService: ServiceState, PaxosService {
     /// The OSD that sent a report; nil if the map has no such OSD.
     private func reporter(of request: Request) -> Int32? {
         let name = request.session.name
-        guard name.type == .osd, let osd = Int32(exactly: name.number), context.osdMap.isUp(osd),
-            osd >= 0, Int(osd) < context.osdMap.clientAddresses.count
+        guard name.type == .osd, let osd = Int32(exactly: name.number), osdMap().isUp(osd),
+            osd >= 0, Int(osd) < osdMap().clientAddresses.count
         else { return nil }
-        let known = context.osdMap.clientAddresses[Int(osd)]
+        let known = osdMap().clientAddresses[Int(osd)]
         return known.legacyOrFront == request.session.addresses.legacyOrFront ? osd : nil
     }
 
@@ -168,8 +175,8 @@ package final class PGMapService: ServiceState, PaxosService {
             context.reply(to: request, ack)
             return .replied
         }
-        if !hasStatistics, pending.osdMapEpoch == 0 { pending.follow(context.osdMap, from: map) }
-        pending.take(report, into: map, osdMap: context.osdMap)
+        if !hasStatistics, pending.osdMapEpoch == 0 { pending.follow(osdMap(), from: map) }
+        pending.take(report, into: map, osdMap: osdMap())
         return .changed { [context] in context.reply(to: request, ack) }
     }
 }

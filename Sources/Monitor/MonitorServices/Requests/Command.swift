@@ -8,7 +8,8 @@ import CephEncoding
 /// leader, whose handler changes the service's pending state. Commands of the monitor itself (`status`,
 /// `mon_status`, …) belong to no service and need no quorum unless they say so.
 package final class Command: Sendable {
-    package typealias Handler = @Sendable ((any PaxosService)?, CommandCall) throws -> RequestOutcome
+    /// The first argument is the instance of ``owner``, or the monitor for a command without one.
+    package typealias Handler = @Sendable (AnyObject, CommandCall) throws -> RequestOutcome
 
     /// The words before the first parameter, which clients send as `prefix`.
     package let prefix: String
@@ -17,7 +18,7 @@ package final class Command: Sendable {
 
     package enum Kind: Sendable { case read, write, monitor }
     package let kind: Kind
-    /// The service that owns the command.
+    /// The type of the service that owns the command.
     package let owner: ObjectIdentifier?
     package let handler: Handler
 
@@ -74,7 +75,7 @@ package final class Command: Sendable {
     }
 
     /// A command that changes a service's state.
-    package static func write<S: PaxosService>(
+    package static func write<S: AnyObject>(
         _ words: String, _ body: @escaping @Sendable (S, CommandCall) throws -> RequestOutcome
     ) -> Command {
         Command(words, .write, ObjectIdentifier(S.self)) { service, call in

@@ -7,12 +7,12 @@ import NIOCore
 
 /// One invocation of a command: its arguments, its sender, and the means to reply.
 package struct CommandCall {
-    package unowned let context: any ServiceContext
+    let context: ServiceContext
     package let arguments: CommandArguments
     /// The request that carried the command, or that was created for a caller in this process.
     package let request: Request
 
-    package init(context: any ServiceContext, arguments: CommandArguments, request: Request) {
+    package init(context: ServiceContext, arguments: CommandArguments, request: Request) {
         self.context = context
         self.arguments = arguments
         self.request = request
@@ -48,10 +48,10 @@ package struct CommandCall {
     }
 
     /// Replies to a command whose handler returned `.later`. Only the first call has an effect.
-    package func reply(_ reply: CommandReply) { context.reply(to: request, reply) }
+    package func reply(_ reply: CommandReply) { context.emit(.commandReply(reply, to: request)) }
 
     /// Makes the command wait until this monitor is in a quorum.
-    package func requireQuorum() throws(Retry) { if !context.isInQuorum { throw .whenInQuorum } }
+    package func requireQuorum() throws(Retry) { if !context.quorum.isFormed { throw .whenInQuorum } }
 
     /// Whether the session's caps allow this command.
     package func isAllowed(module: String, needs: CapPermissions) -> Bool {

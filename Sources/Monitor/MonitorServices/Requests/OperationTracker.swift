@@ -2,6 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
+import Consensus
 import DequeModule
 
 /// Tracks the requests in flight (`ops`) and keeps a history of finished ones (src/common/TrackedOp.h). A
@@ -22,7 +23,7 @@ package final class OperationTracker {
 
     private struct Entry { unowned let request: Request }
 
-    private let environment: any Environment
+    private let environment: any BasicEnvironment
     /// The requests in flight. Each stores its index here in `trackerIndex`.
     private var inFlight: [Entry] = []
     /// The requests in flight that have a number, by which Paxos values can name them.
@@ -55,7 +56,7 @@ package final class OperationTracker {
         }
     }
 
-    package init(environment: any Environment, limits: Limits) {
+    package init(environment: any BasicEnvironment, limits: Limits) {
         self.environment = environment
         self.limits = limits
     }
@@ -101,16 +102,6 @@ package final class OperationTracker {
     /// Stops recording history at shutdown, when the environment may be gone before the last requests are.
     package func stop() { isStopped = true }
 
-    private func describe(_ request: Request, isDone: Bool = false) -> Operation {
-        let isLarge = isDone && request.size > Self.largestKept
-        return Operation(
-            message: isLarge ? nil : request.message,
-            description: isLarge ? summary(of: request) : "",
-            source: request.session.name, addresses: request.session.addresses,
-            received: request.received, duration: environment.monotonicTime - request.received,
-            events: request.events, isForwarded: request.isForwarded)
-    }
-
     /// A short description of a large request. Parsing a large command again would cost as much as executing
     /// it.
     private func summary(of request: Request) -> String {
@@ -132,11 +123,23 @@ package final class OperationTracker {
 
     // MARK: Dumps
 
-    /// Returns the record of a request that a service remembers without keeping it in flight.
-    func record(of request: Request) -> Operation { describe(request) }
+    private func describe(_ request: Request, isDone: Bool = false) -> Operation {
+        let isLarge = isDone && request.size > Self.largestKept
+        return Self.record(
+            of: request, at: environment.monotonicTime, summary: isLarge ? summary(of: request) : nil)
+    }
+
+    /// The record of a request that a service keeps open after its handler has returned.
+    static func record(of request: Request, at now: Duration, summary: String? = nil) -> Operation {
+        Operation(
+            message: summary == nil ? request.message : nil, description: summary ?? "",
+            source: request.session.name, addresses: request.session.addresses,
+            received: request.received, duration: now - request.received, events: request.events,
+            isForwarded: request.isForwarded)
+    }
 
     /// Writes the output of `ops`, oldest request first.
-    /// - Parameter held: records from ``record(of:)`` that are still open.
+    /// - Parameter held: records from ``record(of:at:summary:)`` that are still open.
     package func dumpInFlight(and held: [Operation], to formatter: inout CephFormatter) {
         let open = held.map { record in
             var record = record

@@ -27,6 +27,8 @@ package struct RequestMark {
     /// Set in the request numbers of a monitor that replies from marks. The numbers of ceph-mon and of
     /// earlier versions of swift-ceph-mon never grow large enough to have this bit.
     package static let readByPeonBit: UInt64 = 1 << 62
+    /// In a request's number: the peon waits for the commit before it sends maps. Earlier versions could send outdated maps.
+    package static let sendsMapsBit: UInt64 = 1 << 61
     private static let prefix = "mon_forward"
     /// The size limit for a reply in a mark. A longer reply is not worth replicating for the rare case that
     /// the leader dies.

@@ -32,7 +32,7 @@ package enum Retry: Error {
         .whenReadable(service: service.name, version: version)
     }
 
-    package static func whenWriteable(_ service: any PaxosService) -> Retry {
+    package static func whenWriteable(_ service: any WriteableService) -> Retry {
         .whenWriteable(service: service.name)
     }
 }

@@ -41,7 +41,7 @@ package final class Session {
     /// The last OSD map epoch that was sent.
     package var osdEpoch: UInt32 = 0
     /// In a stretch cluster: whether the peer is an OSD known to be in this monitor's site.
-    var isAtHome = false
+    var isInLocalSite = false
     /// The monotonic time at which the session is closed unless the peer sends something.
     package var timeout: Duration
     /// Set if a peon forwards this peer's requests: replies go back through that peon, under its request `tid`.
@@ -73,6 +73,9 @@ package final class Session {
     package struct Proxy: Hashable, Sendable {
         package var connection: ConnectionID
         package var tid: UInt64
+
+        /// Whether the peon sends osdmaps to the peer itself if the leader asks it to.
+        var sendsMaps: Bool { tid & RequestMark.readByPeonBit == 0 || tid & RequestMark.sendsMapsBit != 0 }
 
         package init(connection: ConnectionID, tid: UInt64) {
             (self.connection, self.tid) = (connection, tid)

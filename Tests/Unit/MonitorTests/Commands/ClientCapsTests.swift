@@ -13,7 +13,7 @@ import Testing
     }
 
     private func cap(_ service: String, on monitor: Monitor) -> String? {
-        monitor.service(AuthService.self).auth(of: AuthEntityName(.client, "x"))?.cap(for: service)
+        monitor.services.auth.auth(of: AuthEntityName(.client, "x"))?.cap(for: service)
     }
 
     @Test(arguments: [CephRelease.pacific, .reef])
@@ -22,7 +22,7 @@ import Testing
         let code = try create(["mds", "allow rw fsname=a path=/u root_squash uid=1 gids=1,2"], on: monitor)
         #expect(code == (release == .reef ? 0 : -22))
         try environment.advance(by: .seconds(10))
-        #expect(monitor.service(HealthService.self).report.checks.checks["AUTH_BAD_CAPS"] == nil)
+        #expect(monitor.services.health.report.checks.checks["AUTH_BAD_CAPS"] == nil)
     }
 
     @Test(arguments: [CephRelease.reef, .tentacle])

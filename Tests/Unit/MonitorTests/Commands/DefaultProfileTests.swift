@@ -11,7 +11,7 @@ import Testing
     private func profile(ofClusterWith text: String) throws -> [String: String]? {
         let options = MonitorOptions(["osd_pool_default_erasure_code_profile": text])
         let (monitor, _) = try TestEnvironment.newCluster(options: options)
-        let profile = monitor.service(OSDMapService.self).map.erasureCodeProfiles["default"]
+        let profile = monitor.services.osdMaps.map.erasureCodeProfiles["default"]
         return profile.map { Dictionary(uniqueKeysWithValues: $0.map { ($0.key, $0.value) }) }
     }
 

@@ -85,7 +85,7 @@ import Testing
     @Test func `a rotated key keeps its capabilities, and all service keys can be regenerated`() throws {
         let (monitor, _) = try RecordedAnswers.newMonitor()
         monitor.uncommittedMonMap.minMonRelease = .tentacle
-        let service = monitor.service(AuthService.self)
+        let service = monitor.services.auth
         let caps: CommandValue = .strings(["mon", "allow r"])
         _ = try monitor.ask("auth add", ["entity": .string("client.x"), "caps": caps])
         let name = try #require(AuthEntityName("client.x"))

@@ -31,7 +31,7 @@ import Testing
 
         let again = try TestEnvironment.start(world.environment)
         try world.environment.advance(by: .seconds(10))
-        let map = again.service(OSDMapService.self).map
+        let map = again.services.osdMaps.map
         let key = try #require(PoolOptions.Key(name: "recovery_priority"))
         let found: [Int64?] = try before.indices.map { index in
             let number = try #require(map.pool(named: "p\(index)"))

@@ -124,7 +124,7 @@ import Testing
         try done(
             "osd crush rule create-simple",
             ["name": .string(rule), "root": .string("default"), "type": .string("osd")])
-        let (osdMaps, monMaps) = (monitor.service(OSDMapService.self), monitor.service(MonMapService.self))
+        let (osdMaps, monMaps) = (monitor.services.osdMaps, monitor.services.monMaps)
         try osdMaps.stretch.enableStretchMode(dividingBucket: "datacenter", ruleName: "replicated_rule")
         monMaps.pending.minMonRelease = .tentacle
         monMaps.pending.stretchModeEnabled = true

@@ -43,7 +43,7 @@ import Testing
         #expect(try thirdLine().hasPrefix("    health: "))
         monitor.uncommittedMonMap.stretchModeEnabled = true
         #expect(try thirdLine().hasPrefix("    health: "))
-        monitor.service(OSDMapService.self).map.stretchModeEnabled = true
+        monitor.services.osdMaps.map.stretchModeEnabled = true
         #expect(try thirdLine().hasPrefix(level == .reef ? "    health: " : "    stretch_mode: ENABLED"))
     }
 
@@ -66,7 +66,7 @@ import Testing
 
     @Test func `a crimson pool cannot change its PG count or join a tier`() throws {
         let world = try World(osds: 3, release: .tentacle)
-        world.monitor.service(OSDMapService.self).map.allowCrimson = true
+        world.monitor.services.osdMaps.map.allowCrimson = true
         let monitor = world.monitor
         #expect(try monitor.ask("osd pool create", ["pool": "c", "crimson": .bool(true)]).code == 0)
         #expect(try monitor.ask("osd pool create", ["pool": "p"]).code == 0)
@@ -125,13 +125,13 @@ import Testing
             try said(
                 monitor, "osd blocklist", ["range": "rnage", "blocklistop": "add", "addr": "10.0.0.0/8"])
                 == "-22 Did you mean to specify \"osd blocklist range\"?")
-        #expect(monitor.service(OSDMapService.self).map.blocklist.isEmpty)
+        #expect(monitor.services.osdMaps.map.blocklist.isEmpty)
     }
 
     @Test func `a log subscriber is notified of trimmed lines`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
         for line in ["one", "two", "three"] { _ = try monitor.ask("log", ["logtext": .strings([line])]) }
-        let log = monitor.service(LogService.self)
+        let log = monitor.services.log
         log.firstCommitted = 3
         let session = Session(connection: ConnectionID(7), name: EntityName(.client, 7))
         session.subscribe(to: "log-info", Subscription(next: 2, isOneTime: false))

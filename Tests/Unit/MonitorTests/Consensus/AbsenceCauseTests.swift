@@ -1,6 +1,5 @@
 import CephEncoding
 import CephMessages
-import MonitorServices
 import Testing
 
 @testable import Monitor
@@ -12,7 +11,7 @@ struct AbsenceCauseTests {
 
     private func detail(of code: String) throws -> String {
         try quorum.advance(seconds: 15)
-        return try #require(quorum.monitors[0].service(HealthService.self).report.checks.checks[code]).detail
+        return try #require(quorum.monitors[0].services.health.report.checks.checks[code]).detail
             .joined()
     }
 

@@ -12,7 +12,7 @@ import Testing
     private let quorum: SteppedQuorum
     private var leader: Monitor { quorum.monitors[0] }
     private var checks: CephMap<String, HealthCheck> {
-        leader.service(HealthService.self).report.checks.checks
+        leader.services.health.report.checks.checks
     }
 
     init() throws { quorum = try SteppedQuorum(settings: [:]) }
@@ -63,13 +63,13 @@ import Testing
         quorum.isolated = missing
         try quorum.run("osd blocklist", ["blocklistop": "add", "addr": "192.0.2.1:0/1"])
         try quorum.run("health mute", ["code": "X", "ttl": "1h", "sticky": .bool(true)])
-        let keys = leader.service(AuthService.self).state.keys.rotatingSecrets
+        let keys = leader.services.auth.state.keys.rotatingSecrets
         shiftClocks(of: [0], days: 1)
         try quorum.advance(seconds: 10)
         leader.turn { leader.member.startElection() }
         try quorum.advance(seconds: 15)
-        #expect(leader.service(AuthService.self).state.keys.rotatingSecrets == keys)
-        #expect(leader.osdMap.blocklist.count == 1 && leader.service(HealthService.self).mutes.count == 1)
+        #expect(leader.services.auth.state.keys.rotatingSecrets == keys)
+        #expect(leader.osdMap.blocklist.count == 1 && leader.services.health.mutes.count == 1)
         // Two clocks that disagree do not show which is wrong.
         #expect(
             checks["MON_CLOCK_SKEW"]?.summary == "clock skew detected on mon.\(missing == nil ? "a" : "b")")
@@ -86,7 +86,7 @@ import Testing
     }
 
     @Test func `keys from the future are reported, and tickets use the key that all daemons have`() throws {
-        let auth = leader.service(AuthService.self)
+        let auth = leader.services.auth
         let known = try #require(auth.state.keys.rotatingSecrets[EntityType.osd.rawValue])
         for days in [1, -1] {
             shiftClocks(of: [0, 1, 2], days: days)

@@ -34,7 +34,7 @@ enum MDSMapFixtures {
 }
 
 extension Monitor {
-    var fileSystems: MDSMapService { service(MDSMapService.self) }
+    var fileSystems: MDSMapService { services.fileSystems }
 }
 
 extension CommandValue: ExpressibleByStringLiteral {
@@ -45,7 +45,7 @@ extension CommandValue: ExpressibleByStringLiteral {
 struct FileSystemCluster {
     let monitor: Monitor
     let environment: TestEnvironment
-    var osdMaps: OSDMapService { monitor.service() }
+    var osdMaps: OSDMapService { monitor.services.osdMaps }
     var service: MDSMapService { monitor.fileSystems }
     var map: FSMap { service.map }
 

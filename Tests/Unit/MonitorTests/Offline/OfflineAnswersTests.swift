@@ -125,7 +125,7 @@ import Testing
         let lines = try #require(store.value(of: StoreKey("logm", String(version))))
         #expect(lines.getInteger(at: lines.readerIndex, as: UInt8.self) == 2)
         // Each record that a service wrote must have this release's encoding.
-        for service in monitor.services where service.keepsVersions {
+        for service in monitor.services.all where service.keepsVersions {
             let key = StoreKey(service.name, String(service.lastCommitted))
             // The encoding of OSD maps follows the OSDs' release instead.
             guard service.name != "osdmap", let value = store.value(of: key) else { continue }

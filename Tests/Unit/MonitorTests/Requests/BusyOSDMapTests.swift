@@ -28,10 +28,10 @@ import Testing
             silence: Int, isDropped: Bool
         ) throws
     {
-        let managers = monitor.service(MgrService.self)
+        let managers = monitor.services.managers
         try monitor.startManager(named: "x")
         try #require(managers.map.activeName == "x")
-        managers.lastBeacons[managers.map.activeGID] = managers.context.quorumTime - .seconds(silence)
+        managers.lastBeacons[managers.map.activeGID] = managers.context.quorum.time - .seconds(silence)
         try monitor.tickDuringOSDMapProposal()
         #expect((managers.map.activeGID == 0) == isDropped)
     }
@@ -39,7 +39,7 @@ import Testing
     @Test func `A silent MDS is removed as soon as the osdmap is writeable`() throws {
         let cluster = try FileSystemCluster()
         for number: UInt64 in [11, 12] { try cluster.beacon(try cluster.server(number), .boot) }
-        let now = cluster.service.context.quorumTime
+        let now = cluster.service.context.quorum.time
         cluster.service.lastBeacons[11]?.time = now - .seconds(100)
         cluster.service.lastBeacons[12]?.time = now
         try #require(cluster.map.roles.count == 2)
@@ -50,7 +50,7 @@ import Testing
     @Test func `An osdmap commit does not discard health checks that wait to be proposed`() throws {
         let command = #"{"prefix":"config set","who":"mon","name":"mon_osd_down_out_interval","value":"0"}"#
         try #require(try monitor.ask(json: command).code == 0)
-        let health = monitor.service(HealthService.self)
+        let health = monitor.services.health
         try #require(health.report.checks.checks["OSD_NO_DOWN_OUT_INTERVAL"] == nil)
         try monitor.tickDuringOSDMapProposal()
         try environment.advance(by: .seconds(2))

@@ -51,7 +51,7 @@ import Testing
                 _ = environment.schedule(after: .milliseconds(1)) { write(client, left: left - 1) }
             }
         }
-        let keys = monitor.service(KeyValueService.self)
+        let keys = monitor.services.keyValues
         let (first, began) = (keys.lastCommitted, environment.monotonicTime)
         for (client, count) in writes.enumerated() { write(client, left: count) }
         for _ in 0..<1000 where running > 0 {

@@ -21,7 +21,7 @@ import Testing
         #expect(try monitor.ask("osd set", ["key": .string("noout")]).code == 0)
         let next = try TestEnvironment.start(TestEnvironment(world.environment.memory))
         #expect(next.state == .leader)
-        #expect(next.service(OSDMapService.self).map.epoch >= world.map.epoch)
+        #expect(next.services.osdMaps.map.epoch >= world.map.epoch)
     }
 
     private func refused(

@@ -10,7 +10,7 @@ import Testing
 /// A proposal that breaks a reference between the maps is refused, whichever handler made it.
 @Suite struct BrokenReferenceTests {
     private let world: OSDMapMessageTests.World
-    private var service: OSDMapService { world.monitor.service(OSDMapService.self) }
+    private var service: OSDMapService { world.monitor.services.osdMaps }
 
     /// The pools 1 and 2 belong to a file system; 3 and 4 are free.
     init() throws {
@@ -50,7 +50,7 @@ import Testing
     }
 
     @Test func `a file system cannot gain a pool that does not exist`() throws {
-        let filesystems = world.monitor.service(MDSMapService.self)
+        let filesystems = world.monitor.services.fileSystems
         let fscid = try #require(filesystems.pending.filesystems.keys.first)
         filesystems.pending.modifyFilesystem(fscid) { $0.mdsMap.dataPools.append(9) }
         let reply = try world.monitor.ask("fs set", ["fs_name": "f", "var": "max_mds", "val": "2"])

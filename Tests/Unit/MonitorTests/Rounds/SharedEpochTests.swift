@@ -100,7 +100,7 @@ import Testing
     @Test func `a command sees an OSD as up while its boot is pending`() throws {
         #expect(try commit([RoundCommands.state("down", 3)]) == 1)
         world.environment.sent = []
-        OSDBootHandler(service: world.monitor.service(OSDMapService.self)).simulateBoot(of: 3)
+        OSDBootHandler(service: world.monitor.services.osdMaps).simulateBoot(of: 3)
         _ = try commit([RoundCommands.state("down", 3)])
         #expect(codes == [0] && world.map.isDown(3) && world.map.osdInfos[3].downAt == world.map.epoch)
     }

@@ -37,7 +37,7 @@ import Testing
             try monitor.ask("mon set_location", ["name": "a", "args": .strings(["rack=r1"])]).code == 0)
         #expect(try MonMap.stored(in: environment.store).ciphers == .strict)
         #expect(try MonMap.decode(from: monitor.ask("mon getmap").output).ciphers == .strict)
-        #expect(monitor.service(AuthService.self).keyServer?.ciphers == .strict)
+        #expect(monitor.services.auth.keyServer?.ciphers == .strict)
         #expect(String(buffer: try monitor.ask("mon dump").output).contains("auth_allowed_ciphers aes256k\n"))
         #expect(
             monitor.release == .squid && monitor.member.featureRequirements.store.impliedRelease == .squid)
@@ -79,7 +79,7 @@ import Testing
     @Test func `cipher settings from a peer's monmap reach the threads that authenticate`() throws {
         let (monitor, _) = try squid()
         var published: CipherSettings?
-        monitor.service(AuthService.self).onKeysChanged = { published = $0?.ciphers }
+        monitor.services.auth.onKeysChanged = { published = $0?.ciphers }
         var map = monitor.monmap
         map.ciphers.allowed = [.aes]
         monitor.member.replaceMap(map)

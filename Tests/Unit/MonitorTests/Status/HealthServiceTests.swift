@@ -48,7 +48,7 @@ import Testing
         try environment.advance(by: .seconds(60))
         #expect(try health.hasSuffix("; (muted: ANY)\n"))
         #expect(try ask("health unmute") == "0 ")
-        #expect(monitor.service(HealthService.self).mutes.isEmpty)
+        #expect(monitor.services.health.mutes.isEmpty)
     }
 
     @Test(arguments: [

@@ -31,7 +31,7 @@ import Testing
 
     @Test func `without ceph-mon the release stays, and an operator may raise it to the newest`() {
         let alone = terms([nil, nil, nil], at: .quincy)
-        #expect(alone.release == .quincy && alone.reach == .newest)
+        #expect(alone.release == .quincy && alone.newestRelease == .newest)
         #expect(alone.monFeatures == .supported(by: .quincy))
     }
 
@@ -71,7 +71,7 @@ import Testing
         _ = try monitor.ask("log", ["logtext": .strings(["after"])])
         let last = String(buffer: try monitor.ask("log last", ["num": .int(20)]).output)
         #expect(last.contains("before") && last.contains("after"))
-        #expect(monitor.service(LogService.self).summary.tailByChannel.isEmpty)
+        #expect(monitor.services.log.summary.tailByChannel.isEmpty)
         #expect(
             try monitor.ask(
                 "osd require-osd-release",

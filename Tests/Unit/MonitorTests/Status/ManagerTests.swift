@@ -17,7 +17,7 @@ import Testing
     private let environment: TestEnvironment
     init() throws { (monitor, environment) = try TestEnvironment.newCluster() }
 
-    private var service: MgrService { monitor.service(MgrService.self) }
+    private var service: MgrService { monitor.services.managers }
 
     private func session(_ number: UInt64) -> Session {
         let session = Session(connection: ConnectionID(number), name: EntityName(.mgr, Int64(number)))
@@ -163,7 +163,7 @@ import Testing
         report.healthChecks.add("PG_DEGRADED", .warning, "few", count: 1)
         try send(report, from: manager)
         try environment.advance(by: .seconds(10))
-        let stat = monitor.service(MgrStatService.self)
+        let stat = monitor.services.managerStats
         #expect(stat.digest.numPG == 7 && stat.serviceMap.epoch == 3)
         #expect(String(buffer: try monitor.ask("status").output).contains("\n  progress:\n    Going on\n"))
         #expect(

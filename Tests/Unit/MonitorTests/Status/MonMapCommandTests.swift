@@ -38,7 +38,7 @@ import Testing
 
     @Test func `two monitors never get the same address`() throws {
         let address = try #require(EntityAddressVector("v2:127.0.0.2:3300"))
-        monitor.service(MonMapService.self).pending.add(MonInfo(name: "b", publicAddresses: address))
+        monitor.services.monMaps.pending.add(MonInfo(name: "b", publicAddresses: address))
         #expect(
             try ask("mon set-addrs", ["name": .string("a"), "addrs": .string("127.0.0.2:3300")])
                 == "-17 mon.b already exists at address v2:127.0.0.2:3300/0")
@@ -52,7 +52,7 @@ import Testing
         #expect(
             try ask("mon set-addrs", ["name": .string("a"), "addrs": .string(twice)])
                 == "-22 127.0.0.1:6700 is given twice: each protocol needs a port of its own")
-        let service = monitor.service(MonMapService.self)
+        let service = monitor.services.monMaps
         for (name, text) in [("b", "v1:127.0.0.2:6789"), ("c", "v1:127.0.0.2:3300")] {
             service.pending.add(MonInfo(name: name, publicAddresses: try #require(EntityAddressVector(text))))
         }

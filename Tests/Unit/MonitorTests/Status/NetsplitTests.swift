@@ -60,7 +60,7 @@ import Testing
         monitor.member.elector.tracker = tracker([
             0: [1: true, 2: true], 1: [0: true, 2: false], 2: [0: true, 1: false],
         ])
-        let health = monitor.service(HealthService.self)
+        let health = monitor.services.health
         func look() -> HealthCheck? {
             var checks = HealthCheckMap()
             health.checkNetsplits(&checks, down: [])

@@ -21,7 +21,7 @@ import Testing
         environment = try #require(monitor.environment as? TestEnvironment)
     }
 
-    private var service: PGMapService { monitor.service(PGMapService.self) }
+    private var service: PGMapService { monitor.services.pgMaps }
 
     private func osd(_ number: Int, at addresses: EntityAddressVector? = nil) -> Session {
         let session = Session(
@@ -90,7 +90,7 @@ import Testing
         try send(report(bytes: 8192, seq: 2), from: session)
         let before = service.map
         #expect(before.version >= 2)
-        let again = try TestEnvironment.start(environment).service(PGMapService.self).map
+        let again = try TestEnvironment.start(environment).services.pgMaps.map
         #expect(again.version == before.version && again.stamp == before.stamp)
         #expect(again.pgStats == before.pgStats && again.osdStats == before.osdStats)
         #expect(again.digest.pgSum == before.digest.pgSum && again.lastOSDMapEpoch == before.lastOSDMapEpoch)

@@ -38,7 +38,7 @@ struct ReportedPGsTests {
             try environment.completeWrites()
             try environment.advance(by: .seconds(3))
 
-            let service = monitor.service(PGMapService.self)
+            let service = monitor.services.pgMaps
             #expect(service.hasStatistics, "\(name)")
             #expect(service.map.osdStats[1] == report.osdStat, "\(name)")
             for (id, stat) in groups where stat.reportedEpoch > 0 {
@@ -47,7 +47,7 @@ struct ReportedPGsTests {
             }
 
             let again = try TestEnvironment.start(environment)
-            let map = again.service(PGMapService.self).map
+            let map = again.services.pgMaps.map
             #expect(map.version == service.map.version && map.stamp == service.map.stamp, "\(name)")
             #expect(map.pgStats == service.map.pgStats && map.osdStats == service.map.osdStats, "\(name)")
             #expect(map.digest.pgSum == service.map.digest.pgSum, "\(name)")

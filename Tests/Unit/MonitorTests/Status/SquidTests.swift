@@ -79,7 +79,7 @@ import Testing
         let (monitor, environment) = try cluster(.tentacle)
         try monitor.startManager(named: "x", metadata: ["ceph_version_short": "21.2.0"])
         try environment.advance(by: .seconds(17))
-        #expect(monitor.service(MgrService.self).map.activeName == "x")
+        #expect(monitor.services.managers.map.activeName == "x")
         #expect(
             String(buffer: try monitor.ask("health").output).contains(
                 "mon a must be switched back to ceph-mon"))

@@ -20,7 +20,7 @@ import Testing
         if let engineOption { try options.set("mon_keyvaluedb", to: engineOption, at: .file) }
         let monitor = try TestEnvironment.start(
             environment, options: options, program: MonitorProgram(newest: level, isCephMon: withCephMon))
-        let health = monitor.service(HealthService.self)
+        let health = monitor.services.health
         if isLevelDB {
             health.levelDBStore = LevelDBStoreNote(dataDirectory: "/data/mon", replacedRelease: release)
         }

@@ -9,7 +9,7 @@ extension Monitor {
     /// Lets one tick pass while an osdmap proposal is in progress, and then commits the proposal.
     func tickDuringOSDMapProposal() throws {
         let environment = try #require(environment as? SteppedEnvironment)
-        let osdMaps = service(OSDMapService.self)
+        let osdMaps = services.osdMaps
         try environment.completeWrites()
         environment.holdsWrites = true
         turn {

@@ -59,7 +59,7 @@ struct RecordedAnswers {
         try environment.memory.apply(
             MonitorMkfs(monmap: map, keyring: ByteBuffer(string: keyring)).transaction)
         let monitor = try TestEnvironment.start(environment)
-        monitor.service(AuthService.self).keyring = try KeyRing(text: ownKeyring)
+        monitor.services.auth.keyring = try KeyRing(text: ownKeyring)
         return (monitor, environment)
     }
 

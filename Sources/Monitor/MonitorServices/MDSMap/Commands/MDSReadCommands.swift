@@ -31,7 +31,7 @@ struct MDSReadCommands: MDSMapCommands {
     // MARK: Metadata
 
     private func counts(of property: String, _ call: CommandCall) throws -> CommandReply {
-        try context.inventory.mdsDaemons().counts(of: property).reply(to: call, named: property)
+        try service.census().counts(of: property).reply(to: call, named: property)
     }
 
     private func metadata(_ call: CommandCall) throws -> CommandReply {

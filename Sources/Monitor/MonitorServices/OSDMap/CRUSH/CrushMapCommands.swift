@@ -13,7 +13,7 @@ struct CrushMapCommands: OSDMapCommands {
             return CommandReply(
                 status: String(map.crushVersion),
                 output: handler.context.encoded(
-                    map.crush, features: handler.context.quorumConnectionFeatures))
+                    map.crush, features: handler.context.quorum.terms.features))
         },
         write("osd setcrushmap") { try $0.setCrushMap($1) },
     ]
@@ -40,7 +40,7 @@ struct CrushMapCommands: OSDMapCommands {
     }
 
     private func encoded(_ crush: CrushMap) -> ByteBuffer {
-        context.encoded(crush, features: context.quorumConnectionFeatures)
+        context.encoded(crush, features: context.quorum.terms.features)
     }
 
     private static func parse(_ input: ByteBuffer) throws -> CrushMap {

@@ -19,10 +19,10 @@ struct CrushTreeCommands: OSDMapCommands {
                 formatter.object("crush_tree") { tree.dump(poolNames: names, to: &$0) }
             }
         },
-        document("osd tree") { handler, call in
+        cachedRead("osd tree") { handler, call in
             try tree(call, of: try handler.shownMap(call), from: nil)
         },
-        document("osd tree-from") { handler, call in
+        cachedRead("osd tree-from") { handler, call in
             let map = try handler.shownMap(call)
             let name = try call.arguments.string("bucket") ?? ""
             guard let id = handler.map.crush.item(named: name) else {
@@ -47,7 +47,7 @@ struct CrushTreeCommands: OSDMapCommands {
 
     private static func tree(
         _ call: CommandCall, of map: OSDMap, from bucket: String?
-    ) throws -> Documents.Writer {
+    ) throws -> ReplyCache.Writer {
         let states = try OSDTree.states(try call.arguments.strings("states"))
         let form = call.form
         return {

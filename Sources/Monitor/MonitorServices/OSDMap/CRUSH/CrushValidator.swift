@@ -10,7 +10,7 @@ struct CrushValidator: OSDMapComponent {
     /// Checks that the cluster's clients and daemons can use a CRUSH map (`validate_crush_against_features`).
     func checkFeatures(of crush: CrushMap) throws {
         var incremental = pending.incremental
-        incremental.crush = context.encoded(crush, features: context.quorumConnectionFeatures)
+        incremental.crush = context.encoded(crush, features: context.quorum.terms.features)
         let next = try map.applying(incremental)
         let required = next.requireMinCompatClient
         guard required == .unknown || next.minCompatClient <= required else {

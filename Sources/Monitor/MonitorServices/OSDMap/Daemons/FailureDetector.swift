@@ -50,7 +50,7 @@ package final class FailureDetector: OSDMapComponent {
         if isOwn, isKept {
             let report = SessionFailureReports.Report(
                 connection: request.session.connection, message: message,
-                since: Self.failedSince(message, request), electionEpoch: context.electionEpoch)
+                since: Self.failedSince(message, request), electionEpoch: context.quorum.epoch)
             sessionReports.add(report, by: reporter)
         }
         return false
@@ -60,7 +60,7 @@ package final class FailureDetector: OSDMapComponent {
     func prepare(_ message: MOSDFailure, _ request: Request) -> RequestOutcome {
         let target = message.targetOSD
         guard let reporter = service.sender(of: request), map.isUp(target) else { return .replied }
-        reports.lead(in: context.electionEpoch)
+        reports.lead(in: context.quorum.epoch)
         guard message.flags.contains(.failed) else {
             context.clusterLog(
                 .debug, "osd.\(target) failure report canceled by \(request.session.name)")
@@ -76,7 +76,7 @@ package final class FailureDetector: OSDMapComponent {
         context.clusterLog(.debug, "osd.\(target) reported failed by \(request.session.name)")
         reports.add(
             target, by: reporter, since: Self.failedSince(message, request),
-            operation: context.operations.record(of: request))
+            operation: OperationTracker.record(of: request, at: environment.monotonicTime))
         return checkFailure(of: target) ? .changed() : .replied
     }
 
@@ -110,7 +110,7 @@ package final class FailureDetector: OSDMapComponent {
         let settled = remaining.take { isObsolete($0.message) }
         sessionReports = remaining
         for report in settled {
-            guard let session = context.sessions[report.connection] else { continue }
+            guard let session = sessions[report.connection] else { continue }
             service.publisher.pushMaps(to: session, from: report.message.epoch)
         }
     }
@@ -119,17 +119,17 @@ package final class FailureDetector: OSDMapComponent {
     func resubmitReports() {
         // While the service is unreadable, a cancellation may be waiting.
         guard service.isReadable() else { return }
-        let (now, epoch) = (environment.monotonicTime, context.electionEpoch)
-        let (context, environment, longest) = (context, environment, longestFailure)
-        _ = sessionReports.take { context.sessions[$0.connection] == nil || now - $0.since >= longest }
+        let (now, epoch) = (environment.monotonicTime, context.quorum.epoch)
+        let (sessions, longest) = (sessions, longestFailure)
+        _ = sessionReports.take { sessions[$0.connection] == nil || now - $0.since >= longest }
         let due = sessionReports.take {
             $0.electionEpoch != epoch
-                && environment.silence(of: $0.connection) ?? .zero < Self.longestReporterSilence
+                && sessions.silence(of: $0.connection) ?? .zero < Self.longestReporterSilence
         }
         for report in due {
             var message = report.message
             message.failedFor = Int32(clamping: (now - report.since).components.seconds)
-            context.resubmit(MessageEnvelope(message), on: report.connection)
+            context.emit(.resubmit(MessageEnvelope(message), on: report.connection))
         }
     }
 
@@ -175,7 +175,7 @@ package final class FailureDetector: OSDMapComponent {
 
     /// Marks all OSDs down that are due, and drops stale reports (`check_failures`).
     func checkFailures() -> Bool {
-        reports.lead(in: context.electionEpoch)
+        reports.lead(in: context.quorum.epoch)
         var found = false
         for osd in reports.targets {
             if service.policy.mayMarkDown(osd), checkFailure(of: osd) {
@@ -195,7 +195,9 @@ package final class FailureDetector: OSDMapComponent {
     }
 
     /// The reports that the leader holds, for `ops`.
-    package var heldReports: [OperationTracker.Operation] { context.isLeader ? reports.operations : [] }
+    package var heldReports: [OperationTracker.Operation] {
+        context.quorum.isLeader ? reports.operations : []
+    }
 
     func forgetReports(about osd: Int32) { reports.remove(osd) }
 

@@ -11,7 +11,7 @@ struct OSDMetadataCommands: OSDMapCommands {
         .reading("osd metadata") { (service: OSDMapService, call) in
             let handler = Self(service: service)
             if let osd = try call.osd(), osd >= 0 { return .reply(try handler.showMetadata(of: osd, call)) }
-            return try call.context.documents.reply(call, from: service) {
+            return try service.replies.reply(call, from: service) {
                 try handler.allMetadata(call.form)
             }
         },
@@ -56,7 +56,7 @@ struct OSDMetadataCommands: OSDMapCommands {
         }
     }
 
-    private func allMetadata(_ format: ReplyFormat) throws -> Documents.Writer {
+    private func allMetadata(_ format: ReplyFormat) throws -> ReplyCache.Writer {
         let (known, osds) = (try service.metadataStore.allStored(), map.osdNumbers.filter(map.exists))
         return {
             do {
@@ -78,7 +78,7 @@ struct OSDMetadataCommands: OSDMapCommands {
     }
 
     private func showCounts(_ call: CommandCall, of field: String) throws -> CommandReply {
-        try context.inventory.osds(onlyUp: true, field: field).counts(of: field).reply(to: call, named: field)
+        try service.census(onlyUp: true, field: field).counts(of: field).reply(to: call, named: field)
     }
 
     private func showNUMAStatus(_ call: CommandCall) throws -> CommandReply {

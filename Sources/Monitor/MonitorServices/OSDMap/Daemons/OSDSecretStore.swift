@@ -5,9 +5,7 @@ import CephEncoding
 struct OSDSecretStore: OSDMapComponent {
     let service: OSDMapService
 
-    private var secretKeepers: [any OSDSecretKeeper] {
-        context.services.compactMap { $0 as? any OSDSecretKeeper }
-    }
+    private var secretKeepers: [any OSDSecretKeeper] { service.dependencies.secretKeepers }
 
     /// - Parameter areKnown: whether the OSD exists already, so that its secrets must be the same.
     func checkSecrets(_ secrets: OSDSecrets, areKnown: Bool) throws {

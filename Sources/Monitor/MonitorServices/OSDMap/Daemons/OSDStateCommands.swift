@@ -73,7 +73,9 @@ struct OSDStateCommands: OSDMapCommands {
         if !batch.logLines.isEmpty {
             service.drafts.ifKept {
                 [context, lines = batch.logLines, client = "Client \(call.session.authName) "] in
-                for line in lines { context.runOrPostpone { context.clusterLog(.info, client + line) } }
+                for line in lines {
+                    context.scheduler.runOrPostpone { context.clusterLog(.info, client + line) }
+                }
             }
         }
         let reply = CommandReply(code: -(batch.error?.rawValue ?? 0), status: batch.status)

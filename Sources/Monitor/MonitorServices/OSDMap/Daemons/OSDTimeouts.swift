@@ -27,11 +27,11 @@ package final class OSDTimeouts: OSDMapComponent {
             guard map.isUp(osd) else { continue }
             guard let last = lastBeacons[osd] else {
                 // The OSD's beacon interval is unknown, so it gets two timeouts, as from a new leader in Ceph.
-                lastBeacons[osd] = (context.quorumTime, Int32(clamping: settings.reportTimeout))
+                lastBeacons[osd] = (context.quorum.time, Int32(clamping: settings.reportTimeout))
                 continue
             }
             guard service.policy.mayMarkDown(osd) else { continue }
-            let silence = (context.quorumTime - last.time).inSeconds
+            let silence = (context.quorum.time - last.time).inSeconds
             guard silence > max(timeout, 2 * Double(last.interval)) else { continue }
             context.clusterLog(
                 .info,
@@ -64,10 +64,10 @@ package final class OSDTimeouts: OSDMapComponent {
             }
             if let limitType, limitType > 0, search.isAllDown(around: osd, upTo: limitType) {
                 // The entire subtree is down, and is more likely to come back than to be replaced.
-                downSince[osd] = context.quorumTime
+                downSince[osd] = context.quorum.time
                 continue
             }
-            let span = context.quorumTime + wait - since
+            let span = context.quorum.time + wait - since
             guard isOutDue(osd, downFor: span, intervals, in: map) else { continue }
             // A pending command may already have marked the OSD out.
             if pending.newWeight[osd] != OSDWeight.out { outside += 1 }
@@ -116,7 +116,7 @@ package final class OSDTimeouts: OSDMapComponent {
         let map = map
         for osd in map.osdNumbers where !map.isOut(osd) {
             if map.isDown(osd) {
-                if downSince[osd] == nil { downSince[osd] = context.quorumTime }
+                if downSince[osd] == nil { downSince[osd] = context.quorum.time }
             } else {
                 downSince[osd] = nil
             }
@@ -124,11 +124,11 @@ package final class OSDTimeouts: OSDMapComponent {
     }
 
     /// How long an OSD has been down; zero if it is up or already out.
-    func downTime(of osd: Int32) -> Duration { downSince[osd].map { context.quorumTime - $0 } ?? .zero }
+    func downTime(of osd: Int32) -> Duration { downSince[osd].map { context.quorum.time - $0 } ?? .zero }
 
     func noteBoot(of osd: Int32) { downSince[osd] = nil }
 
-    func noteBeacon(from osd: Int32, interval: Int32) { lastBeacons[osd] = (context.quorumTime, interval) }
+    func noteBeacon(from osd: Int32, interval: Int32) { lastBeacons[osd] = (context.quorum.time, interval) }
 
     func forgetBeacon(of osd: Int32) { lastBeacons[osd] = nil }
 

@@ -40,7 +40,8 @@ package final class StaleStoreGuard: OSDMapComponent {
     /// Records an OSD's newest epoch if it is ahead of the monitors. Only the leader can know that no newer epoch
     /// exists.
     func notice(epoch: UInt64, of session: Session) {
-        guard context.isLeader, service.isActive, service.lastCommitted > 0, epoch > service.lastCommitted,
+        guard context.quorum.isLeader, service.isActive, service.lastCommitted > 0,
+            epoch > service.lastCommitted,
             session.name.type == .osd,
             let osd = Int32(exactly: session.name.number), epoch < UInt64(Int32.max)
         else { return }
@@ -61,7 +62,7 @@ package final class StaleStoreGuard: OSDMapComponent {
     /// commit.
     private func confirmNewerOSDs() {
         guard !newerOSDs.isConfirmed, !newerOSDs.epochs.isEmpty,
-            context.quorum.count == 1 || service.paxos.lastCommitted > newerOSDs.noticedAt &+ 1
+            context.quorum.members.count == 1 || service.paxos.lastCommitted > newerOSDs.noticedAt &+ 1
         else { return }
         newerOSDs.isConfirmed = true
         let newest = newerOSDs.epochs.values.max() ?? 0
@@ -114,11 +115,11 @@ package final class StaleStoreGuard: OSDMapComponent {
     /// Handles a request from an OSD with a newer epoch. A peon may lag briefly, so it leaves the decision to the
     /// leader.
     func outcome(of request: Request, thatHasSeen version: UInt64) -> RequestOutcome? {
-        guard version > service.lastCommitted, service.paxos.isReadable(), request.session.name.type == .osd
+        guard version > service.lastCommitted, service.paxos.isReadable(0), request.session.name.type == .osd
         else {
             return nil
         }
-        guard context.isLeader else { return .forward }
+        guard context.quorum.isLeader else { return .forward }
         notice(epoch: version, of: request.session)
         return nil
     }
@@ -129,7 +130,7 @@ package final class StaleStoreGuard: OSDMapComponent {
         guard let refusal else { return true }
         if request.message.body is MMonCommand { throw refusal }
         newerOSDs.waiting.add { [context] reason in
-            if reason != .cancelled { context.redispatch(request) }
+            if reason != .cancelled { context.emit(.redispatch(request)) }
         }
         return false
     }
@@ -160,7 +161,8 @@ package final class StaleStoreGuard: OSDMapComponent {
 
     /// Records the pending epoch as unseen if no OSD has connected yet.
     func encodeUnseen(into transaction: inout StoreTransaction) {
-        guard context.quorum.count == 1, !unseen.hasSeenOSDs, map.osdInfos.contains(where: { $0.upFrom > 0 })
+        guard context.quorum.members.count == 1, !unseen.hasSeenOSDs,
+            map.osdInfos.contains(where: { $0.upFrom > 0 })
         else { return }
         unseen.add(pending.epoch)
         transaction.put(UnseenEpochs.key.prefix, UnseenEpochs.key.key, unseen.stored)

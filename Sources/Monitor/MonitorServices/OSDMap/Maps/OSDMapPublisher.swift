@@ -40,7 +40,7 @@ final class OSDMapPublisher: OSDMapComponent {
     func shareWithRandomOSD() {
         guard map.epoch > sharedEpoch else { return }
         sharedEpoch = map.epoch
-        let candidates = context.sessionsInOrder
+        let candidates = sessions.inOrder
             .filter { $0.name.type == .osd && map.isUp(Int32(clamping: $0.name.number)) }
         var random = EnvironmentRandom(environment)
         guard let chosen = candidates.randomElement(using: &random) else { return }
@@ -56,7 +56,7 @@ final class OSDMapPublisher: OSDMapComponent {
     /// sending the incremental takes about a nanosecond per byte at 10 Gbit/s.
     var cost: Duration {
         let osds = map.upOSDCount
-        let clients = context.sessions.values.count {
+        let clients = sessions.inOrder.count {
             $0.name.type != .osd && $0.subscriptions["osdmap"] != nil
         }
         return (VersionPace.costPerSubscriber + .nanoseconds(incrementalSize)) * (osds + clients)
@@ -103,10 +103,10 @@ final class OSDMapPublisher: OSDMapComponent {
     private func scheduleCatchUp() {
         guard !isCatchUpScheduled else { return }
         isCatchUpScheduled = true
-        _ = context.schedule(after: .milliseconds(500)) { [self] in
+        _ = context.scheduler.schedule(after: .milliseconds(500)) { [self] in
             isCatchUpScheduled = false
-            guard context.state != .shutdown else { return }
-            for session in context.sessionsInOrder { checkSubscriptions(of: session) }
+            guard context.quorum.state != .shutdown else { return }
+            for session in sessions.inOrder { checkSubscriptions(of: session) }
         }
     }
 
@@ -132,7 +132,7 @@ final class OSDMapPublisher: OSDMapComponent {
     /// for the rest of a short message, so it gets maps only as fast as it stores them.
     private func messageLimit(for session: Session) -> Int {
         guard session.name.type == .osd else { return .max }
-        return environment.unsentBytes > memory.mapBacklog ? 16 << 10 : 512 << 10
+        return sessions.unsentBytes > memory.mapBacklog ? 16 << 10 : 512 << 10
     }
 
     private func collectMaps(from first: UInt32, to last: UInt32, limit: Int) throws -> MOSDMap {
@@ -168,7 +168,7 @@ final class OSDMapPublisher: OSDMapComponent {
 
     private func emptyMapMessage() -> MOSDMap {
         MOSDMap(
-            fsid: context.monmap.fsid, encodeFeatures: context.quorumConnectionFeatures,
+            fsid: context.monmap.fsid, encodeFeatures: context.quorum.terms.features,
             oldestMap: UInt32(truncatingIfNeeded: service.firstCommitted), newestMap: map.epoch)
     }
 
@@ -204,7 +204,9 @@ final class OSDMapPublisher: OSDMapComponent {
         if start == 0 {
             return context.reply(to: request, try buildLatestFullMap())
         }
-        if context.leaveMapsToPeon(for: request, from: start) { return }
+        if request.session.proxy?.sendsMaps == true {
+            return context.emit(.leaveMapsToPeon(request, from: start))
+        }
         guard let message = try nextMaps(for: request.session, from: start) else { return }
         context.reply(to: request, message)
     }
@@ -245,7 +247,7 @@ final class OSDMapPublisher: OSDMapComponent {
     ) throws -> MOSDMap {
         let source = OSDMapMessageCache.Source(
             fsid: context.monmap.fsid, firstEpoch: service.firstCommitted, epoch: map.epoch,
-            features: context.quorumConnectionFeatures)
+            features: context.quorum.terms.features)
         if cache.source != source { cache.replace(with: source) }
         if let message = cache[keyPath: part] { return message }
         var message = try build()

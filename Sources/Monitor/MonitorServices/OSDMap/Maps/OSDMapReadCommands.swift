@@ -13,7 +13,7 @@ struct OSDMapReadCommands: OSDMapCommands {
                     formatter.object("osdmap") { handler.map.dumpSummary(to: &$0) }
                 })
         },
-        document("osd dump") { handler, call in
+        cachedRead("osd dump") { handler, call in
             let (map, form) = (try handler.shownMap(call), call.form)
             return { form.reply(plain: map.printed(at: form.level)) { $0.dump("osdmap", map) }.byLines() }
         },
@@ -25,7 +25,7 @@ struct OSDMapReadCommands: OSDMapCommands {
                 $0.ints("osds", each: "osd", osds)
             }.byLines()
         },
-        document("osd info") { handler, call in
+        cachedRead("osd info") { handler, call in
             let (map, form) = (handler.map, call.form)
             guard let osd = try call.osd() else {
                 return {
@@ -55,7 +55,7 @@ struct OSDMapReadCommands: OSDMapCommands {
                     }
                 })
         },
-        document("osd utilization") { handler, call in
+        cachedRead("osd utilization") { handler, call in
             let (map, form) = (handler.map, call.form)
             return {
                 guard let utilization = map.utilization else { return CommandReply() }

@@ -24,7 +24,7 @@ struct OSDMapSettingCommands: OSDMapCommands {
                         + " centers or availability zones?) and may result in PGs going inactive until"
                         + " backfilling is complete. Pass --yes-i-really-mean-it to proceed.")
             }
-            try handler.context.service(MonMapService.self).mustBeWriteable()
+            try handler.service.dependencies.monMaps.mustBeWriteable()
             try handler.service.drafts.reserveRound()
             handler.service.stretch.endStretchRecovery()
             return .reply("Triggering healthy stretch mode")
@@ -94,7 +94,7 @@ struct OSDMapSettingCommands: OSDMapCommands {
     /// Describes the connected clients that the required release would lock out; nil if there are none.
     private func lackingClients(_ release: CephRelease) -> String? {
         let needed = release.clientFeatures(at: context.release)
-        let counts = context.combinedFeatureMap
+        let counts = sessions.combinedFeatureMap
         let kinds: [(EntityType, String)] = [(.client, "client"), (.mds, "mds"), (.mgr, "mgr")]
         let descriptions = kinds.flatMap { kind, name in
             counts[kind].compactMap { features, count -> String? in
@@ -133,7 +133,7 @@ struct OSDMapSettingCommands: OSDMapCommands {
         guard release >= map.requireOSDRelease || call.release < .reef else { throw Self.loweredRelease }
         guard context.monmap.requiredFeatures.contains(needed.monitors) else {
             let advice =
-                release <= context.quorumReach
+                release <= context.quorum.terms.newestRelease
                 ? "; they can be: ceph mon feature set \(release) --yes-i-really-mean-it (there is no way back)"
                 : ""
             throw CommandError(.operationNotPermitted, "not all mons are \(release)\(advice)")

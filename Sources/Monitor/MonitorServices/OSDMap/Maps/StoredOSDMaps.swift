@@ -53,7 +53,8 @@ final class StoredOSDMaps: OSDMapComponent {
     }
 
     func trimTarget() throws -> UInt64 {
-        guard context.isInQuorum, !isTrimming, service.pgCreation.creating.pgs.isEmpty, !settings.blocksTrim
+        guard context.quorum.isFormed, !isTrimming, service.pgCreation.creating.pgs.isEmpty,
+            !settings.blocksTrim
         else { return 0 }
         var floor = UInt64(minLastEpochClean)
         let forced = settings.forceTrimTo

@@ -47,13 +47,13 @@ final class OverrideCleaner: OSDMapComponent {
         let isReweighted = !incremental.newWeight.isEmpty || incremental.crush.readableBytes > 0
         guard count > (isReweighted ? 0 : Self.inlineLimit) else { return true }
         isRunning = true
-        environment.compute { [map, primer, withPrimaries = context.has(.primaryUpmapCleanup)] in
+        context.scheduler.compute { [map, primer, withPrimaries = context.has(.primaryUpmapCleanup)] in
             Self.find(
                 after: incremental, on: map, primer, checksAll: scope == nil, withPrimaries: withPrimaries)
-        } completion: { [self, context, began = term] result in
-            guard context.state != .shutdown, term == began else { return }
+        } completion: { [self, began = term] result in
+            guard term == began else { return }
             (isRunning, search) = (false, result)
-            context.proposeDueServices()
+            context.emit(.proposalDue)
         }
         return !isRunning
     }

@@ -34,7 +34,7 @@ struct PoolOpHandler: OSDMapComponent {
             session.authName, service: "osd", command: "osd pool op unmanaged-snap",
             arguments: pool.map { ["poolname": $0] } ?? [:], needs: .write, peer: session.socketAddress)
         if mayRunCommand { return true }
-        guard let auth = context.service(AuthService.self).state.keys.secrets[session.authName],
+        guard let auth = service.dependencies.auth(session.authName),
             let text = auth.capTexts.first(where: { $0.0 == EntityType.osd.name })?.1,
             let cap = try? OSDCap(text)
         else { return false }
@@ -118,7 +118,7 @@ struct PoolOpHandler: OSDMapComponent {
     }
 
     private func makeSnapshot(_ name: String, _ number: Int64) -> ErrorNumber? {
-        if service.isUsedByFileSystem(number) { return .notSupported }
+        if service.dependencies.isUsedByFileSystem(number) { return .notSupported }
         let (stamp, epoch) = (environment.now, pending.epoch)
         service.withPendingPool(number) {
             $0.addSnapshot(name, stamp: stamp)
@@ -141,7 +141,7 @@ struct PoolOpHandler: OSDMapComponent {
     private var hasLegacySnaps: Bool { map.requireOSDRelease < .octopus }
 
     private func makeUnmanagedSnapshot(_ number: Int64) -> (ErrorNumber?, ByteBuffer?) {
-        if service.isUsedByFileSystem(number) { return (.notSupported, nil) }
+        if service.dependencies.isUsedByFileSystem(number) { return (.notSupported, nil) }
         var snap: UInt64 = 0
         let (epoch, isLegacy) = (pending.epoch, hasLegacySnaps)
         service.withPendingPool(number) {

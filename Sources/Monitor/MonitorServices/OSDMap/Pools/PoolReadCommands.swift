@@ -22,13 +22,13 @@ struct PoolReadCommands: OSDMapCommands {
                 }
             }.byLines()
         },
-        document("osd pool ls") { try $0.listPools($1) },
+        cachedRead("osd pool ls") { try $0.listPools($1) },
         read("osd pool get") { try $0.getVariable($1) },
         read("osd pool get-quota") { try $0.getQuota($1) },
         read("osd pool application get") { try $0.getApplication($1) },
     ]
 
-    private func listPools(_ call: CommandCall) throws -> Documents.Writer {
+    private func listPools(_ call: CommandCall) throws -> ReplyCache.Writer {
         let (map, form) = (map, call.form)
         guard try call.arguments.string("detail") == "detail" else {
             let names = map.pools.keys.map(service.poolName)

@@ -34,7 +34,7 @@ struct PoolRemoval: OSDMapComponent {
 
     private func checkRemovable(_ number: Int64, _ pool: PGPool) throws {
         let name = service.poolName(number)
-        if service.isUsedByFileSystem(number) {
+        if service.dependencies.isUsedByFileSystem(number) {
             throw CommandError(.busy, "pool '\(name)' is in use by CephFS")
         }
         if pool.isTier {

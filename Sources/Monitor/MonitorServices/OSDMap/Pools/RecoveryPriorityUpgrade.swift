@@ -13,7 +13,7 @@ final class RecoveryPriorityUpgrade: OSDMapComponent {
     /// Brings the priorities of an old cluster into that range, in proportion (`convert_pool_priorities`).
     func convertRecoveryPriorities() {
         // Convert only once: values set later are deliberate.
-        guard !hasConvertedPriorities, context.isLeader, service.isWriteable,
+        guard !hasConvertedPriorities, context.quorum.isLeader, service.isWriteable,
             let key = PoolOptions.Key(name: "recovery_priority")
         else {
             return

@@ -21,7 +21,7 @@ struct ReferenceCheck: OSDMapComponent {
             let known = found.isEmpty ? [] : Set(map.brokenPoolReferences)
             broken += found.filter { !known.contains($0) }
         }
-        broken += incremental.oldPools.filter(service.isUsedByFileSystem).map {
+        broken += incremental.oldPools.filter(service.dependencies.isUsedByFileSystem).map {
             "a file system would lose its pool \($0)"
         }
         try Self.refuse(broken)

@@ -22,7 +22,7 @@ struct SnapshotCommands: OSDMapCommands {
             return .reply("pool \(name) snap \(snapshot) already exists")
         }
         if pool.isTier { throw CommandError(.invalid, "pool \(name) is a cache tier") }
-        if service.isUsedByFileSystem(number) {
+        if service.dependencies.isUsedByFileSystem(number) {
             throw CommandError(
                 .notSupported,
                 "pool-level snapshots have been disabled for pools attached to an fs - poolid:\(number)")

@@ -21,8 +21,8 @@ final class StretchMode: OSDMapComponent {
 
     /// Enters degraded stretch mode while one site is down, and leaves it once both sites have all data.
     func reconcileSites() {
-        guard context.isLeader, service.isWriteable, !pending.changeStretchMode,
-            let sites = context.stretchSites
+        guard context.quorum.isLeader, service.isWriteable, !pending.changeStretchMode,
+            let sites = service.sites.current
         else { return }
         let hasNewReport = hasNewDigest()
         if let (lost, remaining) = lostSite(sites) {
@@ -66,12 +66,12 @@ final class StretchMode: OSDMapComponent {
     /// Records when this monitor first saw the current recovery.
     func noteStretchRecovery() {
         let isRecovering = map.stretchModeEnabled && map.recoveringStretchMode != 0
-        recoveringSince = isRecovering ? recoveringSince ?? context.quorumTime : nil
+        recoveringSince = isRecovering ? recoveringSince ?? context.quorum.time : nil
     }
 
     /// Whether the manager has reported since the last check. An earlier report may predate the recovery.
     private func hasNewDigest() -> Bool {
-        let version = context.service(MgrStatService.self).lastCommitted
+        let version = service.dependencies.managerReport().version
         defer { seenDigest = version }
         return seenDigest.map { version > $0 } ?? false
     }
@@ -79,9 +79,9 @@ final class StretchMode: OSDMapComponent {
     /// Whether the manager reports all PGs active and no degraded objects, after the minimum wait.
     private var isStretchRecoveryDone: Bool {
         guard let recoveringSince,
-            context.quorumTime - recoveringSince > settings.stretchRecoveryWait
+            context.quorum.time - recoveringSince > settings.stretchRecoveryWait
         else { return false }
-        let digest = context.service(MgrStatService.self).digest
+        let digest = service.dependencies.managerReport().digest
         return digest.pgSum.stats.sum.numObjectsDegraded == 0 && digest.numPGActive == digest.numPG
             && digest.numPGUnknown == 0
     }
@@ -226,7 +226,7 @@ final class StretchMode: OSDMapComponent {
     /// Enters degraded stretch mode: the surviving site serves alone, with half the replicas. New writes exist only
     /// there, so no PG may go active without that site until recovery is complete.
     private func degradeStretchMode(lost: (bucket: Int32, monitors: [String]), remaining: Int32) {
-        let monMaps = context.service(MonMapService.self)
+        let monMaps = service.dependencies.monMaps
         // The next check retries.
         guard monMaps.isWriteable else { return }
         let names = [lost.bucket, remaining].map { map.crush.itemNames[$0] ?? "\($0)" }
@@ -245,13 +245,15 @@ final class StretchMode: OSDMapComponent {
 
     /// Starts the recovery: both sites are up again, but some data exists on only one of them.
     private func beginStretchRecovery() {
-        guard context.isLeader, map.degradedStretchMode != 0, map.recoveringStretchMode == 0 else { return }
+        guard context.quorum.isLeader, map.degradedStretchMode != 0, map.recoveringStretchMode == 0 else {
+            return
+        }
         changeStretch(degraded: map.degradedStretchMode, recovering: 1) { _ in }
     }
 
     /// Starts the recovery at an operator's command.
     func forceStretchRecovery() throws {
-        if map.degradedStretchMode != 0, let silent = context.stretchSites?.silent, !silent.isEmpty {
+        if map.degradedStretchMode != 0, let silent = service.sites.current?.silent, !silent.isEmpty {
             throw CommandError(
                 .busy,
                 "no monitor of \(silent.keys.joined(separator: ", ")) is in the quorum; start those first:"
@@ -262,8 +264,10 @@ final class StretchMode: OSDMapComponent {
 
     /// Ends the recovery: both sites have all data, and their monitors may lead again.
     func endStretchRecovery() {
-        guard context.isLeader, map.degradedStretchMode != 0, map.recoveringStretchMode != 0 else { return }
-        let monMaps = context.service(MonMapService.self)
+        guard context.quorum.isLeader, map.degradedStretchMode != 0, map.recoveringStretchMode != 0 else {
+            return
+        }
+        let monMaps = service.dependencies.monMaps
         guard monMaps.isWriteable else { return }
         let (count, minSize) = (map.stretchBucketCount, settings.stretchPoolMinSize)
         changeStretch(degraded: 0, recovering: 0) {

@@ -73,7 +73,7 @@ struct TierCommands: OSDMapCommands {
             throw CommandError(
                 .invalid, "pool '\(name)' is a crimson pool, tiering features are not supported")
         }
-        if service.isUsedByFileSystem(tierNumber) {
+        if service.dependencies.isUsedByFileSystem(tierNumber) {
             throw CommandError(.busy, "pool '\(tierName)' is in use by CephFS")
         }
         if base.tiers.contains(UInt64(bitPattern: tierNumber)) {
@@ -100,7 +100,7 @@ struct TierCommands: OSDMapCommands {
     }
 
     private func checkRemovesTier(_ number: Int64, _ base: PGPool, _ tier: PGPool?) throws {
-        guard service.isUsedByFileSystem(number) else { return }
+        guard service.dependencies.isUsedByFileSystem(number) else { return }
         let name = service.poolName(number)
         if base.isErasure, !base.flags.contains(.ecOverwrites) {
             throw CommandError(

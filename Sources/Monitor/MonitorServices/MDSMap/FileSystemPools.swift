@@ -1,10 +1,24 @@
+import CephCluster
 import CephEncoding
 import CephPlacement
 
-// Changes that file systems make to the OSD map. They go into the pending incremental of its service, which must be
-// writeable; the caller then asks for a proposal (`proposeNow`).
+/// The osdmap as file systems use it. A change needs a writeable service, and the caller then asks for a proposal.
+protocol FileSystemPools: OSDBlocklist {
+    var map: OSDMap { get }
 
-extension OSDMapService {
+    func isReadable(_ version: UInt64) -> Bool
+    func poolSum(_ pool: Int64) -> ObjectStatSum?
+    func mustHaveSettledPools() throws(Retry)
+    func checkPools(of next: FSMap, before old: FSMap) throws
+    func tag(pool: Int64, as role: String, of filesystem: String)
+    func prepareMetadataPool(_ pool: Int64)
+}
+
+extension OSDMapService: FileSystemPools {
+    func checkPools(of next: FSMap, before old: FSMap) throws {
+        try ReferenceCheck(service: self).checkPools(of: next, before: old)
+    }
+
     /// Records that a file system uses a pool (`do_application_enable`).
     /// - Parameter role: `data` or `metadata`.
     func tag(pool: Int64, as role: String, of filesystem: String) {
@@ -26,11 +40,4 @@ extension OSDMapService {
             }
         }
     }
-}
-
-extension MDSMapService: PoolUser {
-    var osdMaps: OSDMapService { context.service() }
-
-    /// Whether a file system has a pool, or will have it with the pending changes.
-    func usesPool(_ pool: Int64) -> Bool { map.usesPool(pool) || (hasPending && pending.usesPool(pool)) }
 }

@@ -1,19 +1,21 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import MonitorServices
 import MonitorStore
 
 /// The health checks of this monitor's disk. Codes, summaries and the start of each detail are Ceph's.
-struct DiskHealth {
-    let context: any ServiceContext
+struct DiskHealth: MonitorComponent {
+    let monitor: Monitor
 
     func check(_ next: inout HealthCheckMap) {
-        let stats = context.environment.dataStatistics()
+        checkRepairs(&next)
+        let stats = environment.dataStatistics()
         checkFreeSpace(stats, &next)
-        let (size, limit) = (stats.storeStats.bytesTotal, context.options.int(.mon_data_size_warn) as UInt64)
+        let (size, limit) = (stats.storeStats.bytesTotal, monitor.options.int(.mon_data_size_warn) as UInt64)
         guard size >= limit else { return }
         let detail =
-            "mon.\(context.name) is \(CephUnits.bytes(size)) >= mon_data_size_warn (\(CephUnits.bytes(limit)))"
+            "mon.\(monitor.name) is \(CephUnits.bytes(size)) >= mon_data_size_warn (\(CephUnits.bytes(limit)))"
         next.add(
             "MON_DISK_BIG", .warning, "mon%plurals% %names% %isorare% using a lot of disk space", count: 1,
             detail: [detail + (causeOfGrowth.map { "; \($0)" } ?? "")])
@@ -22,16 +24,16 @@ struct DiskHealth {
     private func checkFreeSpace(_ stats: DataStats, _ next: inout HealthCheckMap) {
         // An environment that cannot measure its disk reports 0.
         guard stats.bytesTotal > 0 else { return }
-        let (percent, isShort) = (Int(stats.availablePercent), context.environment.lacksSpaceToCompact)
+        let (percent, isShort) = (Int(stats.availablePercent), environment.lacksSpaceToCompact)
         let detail =
-            "mon.\(context.name) has \(percent)% avail (\(Self.rounded(stats.bytesAvailable)) free, store of "
+            "mon.\(monitor.name) has \(percent)% avail (\(Self.rounded(stats.bytesAvailable)) free, store of "
             + "\(Self.rounded(stats.storeStats.bytesTotal)))"
             + (isShort ? "; a compaction has stopped for lack of space" : "")
-        if percent <= context.options.int(.mon_data_avail_crit) {
+        if percent <= monitor.options.int(.mon_data_avail_crit) {
             next.add(
                 "MON_DISK_CRIT", .error, "mon%plurals% %names% %isorare% very low on available space",
                 count: 1, detail: [detail])
-        } else if isShort || percent <= context.options.int(.mon_data_avail_warn) {
+        } else if isShort || percent <= monitor.options.int(.mon_data_avail_warn) {
             next.add(
                 "MON_DISK_LOW", .warning, "mon%plurals% %names% %isorare% low on available space", count: 1,
                 detail: [detail])
@@ -45,19 +47,32 @@ struct DiskHealth {
 
     /// Names the prefix with the most bytes in tables, and the reason why it is not trimmed.
     private var causeOfGrowth: String? {
-        let sizes = (context.services.map(\.name) + ["paxos", KeyValueService.valuePrefix, "osd_snap"]).map {
-            prefix in
-            let range = StoreKey.range(of: prefix)
-            return (
-                prefix, (try? context.environment.store.approximateSize(from: range.from, to: range.to)) ?? 0
-            )
-        }
+        let sizes = (monitor.services.all.map(\.name) + ["paxos", KeyValueService.valuePrefix, "osd_snap"])
+            .map {
+                prefix in
+                let range = StoreKey.range(of: prefix)
+                return (
+                    prefix, (try? environment.store.approximateSize(from: range.from, to: range.to)) ?? 0
+                )
+            }
         guard let (prefix, size) = sizes.max(by: { $0.1 < $1.1 }), size > 0 else { return nil }
         let share = "\(prefix) holds \(Self.rounded(size))"
-        if prefix == "osdmap", let obstacle = context.service(OSDMapService.self).history.trimObstacle {
+        if prefix == "osdmap", let obstacle = monitor.services.osdMaps.trimObstacle {
             return "\(share), and cannot be trimmed: \(obstacle)"
         }
         return
             "\(share), including deleted values; 'monstore-tool DIR summary' on its host shows what is live"
+    }
+
+    /// Warns until the operator has removed the corrupt stores that this monitor has replaced.
+    private func checkRepairs(_ next: inout HealthCheckMap) {
+        let kept = environment.corruptStores()
+        guard !kept.isEmpty else { return }
+        next.add(
+            "MON_STORE_REPAIRED", .warning, "mon%plurals% %names% %hasorhave% replaced a corrupt store",
+            count: Int64(kept.count),
+            detail: kept.map {
+                "mon.\(monitor.name) keeps its corrupt store in \($0); check the disk, then remove it"
+            })
     }
 }

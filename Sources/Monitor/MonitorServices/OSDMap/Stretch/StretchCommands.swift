@@ -1,18 +1,35 @@
+import CephCluster
 import CephCommands
 
-/// `mon enable_stretch_mode`: a cluster over two sites, with a third one for the tiebreaker monitor.
-struct MonStretchCommands: MonMapCommands {
-    let service: MonMapService
+/// The commands for a cluster over two sites, with a third one for the tiebreaker monitor.
+///
+/// They need the monmap and the osdmap. They belong to neither service, so that the monmap does not depend on the osdmap.
+final class StretchCommands {
+    private let monMaps: MonMapService
+    private let osdMaps: OSDMapService
+
+    init(monMaps: MonMapService, osdMaps: OSDMapService) { (self.monMaps, self.osdMaps) = (monMaps, osdMaps) }
 
     static let commands: [Command] = [
-        write("mon enable_stretch_mode") { try $0.enableStretchMode($1) },
-        write("mon disable_stretch_mode") { try $0.disableStretchMode($1) },
+        .write("mon enable_stretch_mode") { (handler: StretchCommands, call) in
+            try handler.enableStretchMode(call)
+        },
+        .write("mon disable_stretch_mode") { (handler: StretchCommands, call) in
+            try handler.disableStretchMode(call)
+        },
+        .write("mon set_new_tiebreaker") { (handler: StretchCommands, call) in
+            try handler.setTiebreaker(call.arguments)
+        },
     ]
 
+    private var pending: MonMap {
+        get { monMaps.pending }
+        set { monMaps.pending = newValue }
+    }
+
     private func enableStretchMode(_ call: CommandCall) throws -> RequestOutcome {
-        let osdMaps = context.service(OSDMapService.self)
         try osdMaps.mustHaveSettledPools()
-        guard !context.monmap.stretchModeEnabled else {
+        guard !monMaps.context.monmap.stretchModeEnabled else {
             throw CommandError(.invalid, "stretch mode is already engaged")
         }
         guard !pending.stretchModeEnabled else {
@@ -39,7 +56,6 @@ struct MonStretchCommands: MonMapCommands {
     }
 
     private func disableStretchMode(_ call: CommandCall) throws -> RequestOutcome {
-        let osdMaps = context.service(OSDMapService.self)
         try osdMaps.mustHaveSettledPools()
         guard pending.stretchModeEnabled else {
             throw CommandError(.invalid, "stretch mode is already disabled")
@@ -71,7 +87,7 @@ struct MonStretchCommands: MonMapCommands {
         }
         var tiebreakerSite = ""
         var sites: [String] = []
-        for (name, info) in context.monmap.monitors {
+        for (name, info) in monMaps.context.monmap.monitors {
             guard let site = info.crushLocation[bucket] else {
                 throw CommandError(
                     .invalid, "Could not find location entry for \(bucket) on monitor \(name)")
@@ -99,5 +115,37 @@ struct MonStretchCommands: MonMapCommands {
                 "The named tiebreaker monitor \(tiebreaker) is in the same CRUSH bucket \(tiebreakerSite)"
                     + " as other monitors")
         }
+    }
+
+    private func setTiebreaker(_ arguments: CommandArguments) throws -> RequestOutcome {
+        guard pending.stretchModeEnabled else {
+            throw CommandError(.invalid, "Stretch mode is not enabled, so there is no tiebreaker")
+        }
+        let name = try arguments.required("name")
+        try monMaps.requireMember(name)
+        let location = pending.monitors[name]?.crushLocation ?? [:]
+        guard !location.isEmpty else {
+            throw CommandError(.invalid, "mon.\(name) does not have a location specified")
+        }
+        let map = osdMaps.map
+        let siteType = map.crush.typeNames[map.stretchModeBucket] ?? ""
+        guard let site = location[siteType] else {
+            throw CommandError(
+                .invalid,
+                "mon.\(name) has a specificed location, but not a \(siteType), which is the stretch divider")
+        }
+        let others = pending.monitors.filter { other, info in
+            other != name && other != pending.tiebreakerMonitor && info.crushLocation[siteType] == site
+        }
+        guard others.isEmpty else {
+            throw CommandError(
+                .invalid,
+                "mon.\(name) has location \(site), which matches mons \(others.keys.joined(separator: ","))"
+                    + " on the \(siteType) dividing bucket for stretch mode. Pass --yes-i-really-mean-it if"
+                    + " you're sure you want to do this.(You really don't.)")
+        }
+        pending.tiebreakerMonitor = name
+        pending.disallowedLeaders.insert(name)
+        return .propose(CommandReply())
     }
 }

@@ -1,0 +1,21 @@
+import Consensus
+import MonitorStore
+
+/// The part of Paxos that takes the services' transactions.
+package protocol ProposalChannel {
+    var state: Paxos.State { get }
+    var lastCommitted: UInt64 { get }
+
+    func isReadable(_ version: UInt64) -> Bool
+    /// Proposes a transaction with the next round. `finisher` runs after the services have read its commit.
+    func propose(_ transaction: StoreTransaction, finisher: @escaping Waiters.Action)
+    func waitForActive(_ action: @escaping Waiters.Action)
+    func waitForReadable(_ action: @escaping Waiters.Action)
+}
+
+extension Paxos: ProposalChannel {
+    package func propose(_ transaction: StoreTransaction, finisher: @escaping Waiters.Action) {
+        queue(transaction, finisher: finisher)
+        triggerPropose()
+    }
+}

@@ -1,0 +1,32 @@
+import CephCommands
+import CephCommon
+import CephEncoding
+
+/// The output format of a reply.
+package struct ReplyFormat: Sendable {
+    /// The requested style; nil for plain text.
+    var style: CephFormatter.Style?
+    /// The release whose output format the reply uses.
+    var level: CephRelease
+
+    package init(style: CephFormatter.Style?, level: CephRelease) {
+        (self.style, self.level) = (style, level)
+    }
+
+    /// Output in the requested format, or in `fallback` where that is plain text.
+    func formatted(
+        _ fallback: CephFormatter.Style, _ body: (inout CephFormatter) throws -> Void
+    ) rethrows -> CommandReply {
+        var formatter = CephFormatter(style ?? fallback, level: level)
+        try body(&formatter)
+        return CommandReply(output: formatter.output)
+    }
+
+    /// Output in the requested format, or the plain text.
+    func reply(
+        plain: @autoclosure () throws -> String, _ body: (inout CephFormatter) throws -> Void
+    ) rethrows -> CommandReply {
+        guard let style else { return CommandReply(text: try plain()) }
+        return try formatted(style, body)
+    }
+}

@@ -1,0 +1,153 @@
+import CephPlacement
+import Consensus
+
+/// Creates the services, connects each to its dependencies, and lets them read the store and each commit.
+///
+/// A service may change only services that are declared above it. A closure gives read access to any other.
+package final class ServiceSet {
+    package let context: ServiceContext
+    private let sessions: any SessionsView
+    private let observations: any MonitorObservations
+    private let more: [any PaxosService]
+
+    package private(set) lazy var monMaps = MonMapService(context: context)
+    package private(set) lazy var keyValues = KeyValueService(context: context)
+    package private(set) lazy var auth = AuthService(
+        context: context, monMaps: monMaps, acceptsClients: { [sessions] in !sessions.isOutForTooLong },
+        hasFault: observations.hasFault)
+    package private(set) lazy var osdMaps: OSDMapService = OSDMapService(
+        context: context,
+        .init(
+            sessions: sessions, monMaps: monMaps, secretKeepers: [auth, keyValues],
+            auth: { [auth] in auth.state.keys.secrets[$0] },
+            isUsedByFileSystem: { [unowned self] in fileSystems.usesPool($0) },
+            digest: { [unowned self] in digest },
+            managerReport: { [unowned self] in (managerStats.lastCommitted, managerStats.digest) }))
+    package private(set) lazy var fileSystems = MDSMapService(context: context, osdMaps: osdMaps)
+    package private(set) lazy var gateways = NVMeofService(context: context, osdMaps: osdMaps)
+    package private(set) lazy var managers: MgrService = MgrService(
+        context: context,
+        .init(
+            blocklist: osdMaps, osdCount: { [osdMaps] in osdMaps.map.osdCount },
+            sessions: { [sessions] in sessions.inOrder },
+            health: { [unowned self] in health.report }, dumpStatus: observations.dumpStatus))
+    package private(set) lazy var managerStats = MgrStatService(
+        context: context, osdMap: { [osdMaps] in osdMaps.map },
+        activeManager: { [managers] in managers.map.activeGID })
+    package private(set) lazy var pgMaps = PGMapService(context: context) { [osdMaps] in osdMaps.map }
+    package private(set) lazy var log = LogService(context: context) { [osdMaps] in Int(osdMaps.map.maxOSD) }
+    package private(set) lazy var config = ConfigService(
+        context: context, keys: keyValues, crush: { [osdMaps] in osdMaps.facts },
+        managerModules: { [managers] in managers.map.availableModules })
+    package private(set) lazy var health: HealthService = HealthService(
+        context: context,
+        .init(
+            observations: observations,
+            sources: { [unowned self] in all.map { ($0.name, $0.healthChecks) } },
+            checkStaleStore: { [osdMaps] in osdMaps.storeGuard.addHealthCheck(&$0) },
+            crush: { [osdMaps] in osdMaps.map.crush },
+            daemonsByVersion: { [unowned self] in daemonsByVersion() }))
+    private lazy var stretchCommands = StretchCommands(monMaps: monMaps, osdMaps: osdMaps)
+
+    /// The order in which the services read a commit, tick, and enter a Paxos value. It is Ceph's (src/mon/mon_types.h).
+    ///
+    /// - `auth` follows `monMaps`, because it publishes its keys with the monmap's ciphers.
+    /// - `config` follows `osdMaps`, `monMaps` and `managers`. It applies options by CRUSH location, release and module.
+    /// - `keyValues` may follow `config`, because it reads its values from the store on demand.
+    package private(set) lazy var all: [any PaxosService] =
+        [
+            fileSystems, osdMaps, log, monMaps, auth, managers, managerStats, health, config, keyValues,
+            gateways, pgMaps,
+        ] + more
+
+    /// The commands of Ceph's services.
+    package static var commands: [Command] {
+        [
+            MDSMapService.commands, OSDMapService.commands, LogService.commands, MonMapService.commands,
+            StretchCommands.commands,
+            AuthService.commands, MgrService.commands, MgrStatService.commands, HealthService.commands,
+            ConfigService.commands,
+            KeyValueService.commands, NVMeofService.commands, PGMapService.commands,
+        ].flatMap(\.self)
+    }
+
+    /// - Parameter more: services besides Ceph's own, for tests.
+    package init(
+        context: ServiceContext, sessions: any SessionsView, observations: any MonitorObservations,
+        more: [any PaxosService] = []
+    ) {
+        self.context = context
+        self.sessions = sessions
+        self.observations = observations
+        self.more = more
+    }
+
+    /// The PG statistics: from the PG map if the monitors keep one, otherwise from the manager.
+    package var digest: PGMapDigest { pgMaps.digest ?? managerStats.digest }
+
+    /// The object that a command's handler takes, and the service for which the command waits; nil for the monitor's own commands.
+    package func target(of command: Command) -> (owner: AnyObject, service: any PaxosService)? {
+        if command.owner == ObjectIdentifier(StretchCommands.self) { return (stretchCommands, monMaps) }
+        return all.first { ObjectIdentifier(type(of: $0)) == command.owner }.map { ($0, $0) }
+    }
+
+    /// Reads every service from the store without trusting any cache, and checks its newest version.
+    package func load() throws {
+        for service in all {
+            try MonitorStartError.naming("service \(service.name): ") {
+                service.forgetState()
+                try service.refresh()
+                try service.checkStored()
+            }
+        }
+        // Sessions survive a short store sync, and no commit will announce the versions that the sync copied.
+        if context.quorum.state != .initializing { publish(all.filter { $0.lastCommitted > 0 }) }
+        for service in all { service.afterRefresh() }
+    }
+
+    /// Lets the services whose prefixes have changed read the committed changes.
+    /// - Returns: false if a service could not, and has asked the monitor to shut down.
+    package func refresh(_ changes: CommittedChanges) -> Bool {
+        context.health.apply(changes)
+        let changed = all.filter { changes.prefixes.contains($0.name) }
+        for service in changed {
+            context.scheduler.begin(.step("a commit", of: service.name))
+            do { try refresh(service, changes) } catch {
+                context.emit(.fail("service \(service.name) cannot read the committed changes: \(error)"))
+                return false
+            }
+        }
+        for service in all { service.afterRefresh() }
+        publish(changed)
+        return true
+    }
+
+    /// The monmap's release and the manager's modules decide which options exist, so the configuration is read again after them.
+    private func refresh(_ service: any PaxosService, _ changes: CommittedChanges) throws {
+        let modules = service === managers ? managers.map.availableModules : nil
+        try service.refresh(changes)
+        let hasNewModules = modules.map { $0 != managers.map.availableModules } ?? false
+        if hasNewModules || service === monMaps { try config.reload() }
+    }
+
+    private func publish(_ services: [any PaxosService]) {
+        context.scheduler.atEndOfTurn(.publish) { [sessions] in
+            for service in services { service.publish(to: sessions.inOrder) }
+        }
+    }
+
+    /// Starts the services in a new quorum. A new cluster's first Paxos value must be its monmap.
+    package func activate() {
+        monMaps.activate()
+        for service in all where service !== monMaps { service.activate() }
+    }
+
+    package func tick() {
+        for service in all {
+            context.scheduler.begin(.step("the tick", of: service.name))
+            if context.quorum.isLeader { service.tickAsLeader() }
+            service.tickAsMember()
+            service.trimIfDueOnTick()
+        }
+    }
+}
