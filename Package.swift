@@ -13,6 +13,21 @@ let histogram: Target.Dependency = .product(name: "Histogram", package: "hdrhist
 let argumentParser: Target.Dependency = .product(
     name: "ArgumentParser", package: "swift-argument-parser")
 
+// Exclusivity checks take a tenth of a commit's instructions, mostly for `ByteBuffer` accesses. The state machine, whose
+// objects call each other, always has them.
+let uncheckedExclusivity: [SwiftSetting] = [
+    .unsafeFlags(
+        ["-enforce-exclusivity=unchecked"], .when(configuration: .release, traits: ["UncheckedExclusivity"]))
+]
+// Unoptimized, the encoder and the simulator take a fifth of the unit tests' CPU time.
+let optimizedInDebug: [SwiftSetting] = [
+    .unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug, traits: ["OptimizedTests"]))
+]
+let faultInjection: [SwiftSetting] = [
+    .define("FAULT_INJECTION", .when(configuration: .debug)),
+    .define("FAULT_INJECTION", .when(configuration: .release, traits: ["FaultInjection"])),
+]
+
 let package = Package(
     name: "swift-ceph-mon",
     products: [
@@ -24,6 +39,16 @@ let package = Package(
         .executable(name: "monctl", targets: ["monctl"]),
         .executable(name: "monbench", targets: ["monbench"]),
         .executable(name: "monsim", targets: ["monsim"]),
+    ],
+    traits: [
+        .trait(
+            name: "UncheckedExclusivity",
+            description: "Release builds omit exclusivity checks in the modules that move bytes."),
+        .trait(
+            name: "OptimizedTests",
+            description: "Debug builds optimize the encoder and the simulator, and keep their assertions."),
+        .trait(name: "FaultInjection", description: "Release builds have the bugs that monsim can inject."),
+        .default(enabledTraits: ["UncheckedExclusivity", "OptimizedTests"]),
     ],
     dependencies: [
         .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
@@ -70,27 +95,27 @@ let package = Package(
 
         .target(name: "CCRC32C", path: "Sources/System/C/CCRC32C"),
         .target(name: "CCrashReport", path: "Sources/System/C/CCrashReport"),
-        .target(name: "SeededRandom", path: "Sources/System/SeededRandom"),
+        .target(name: "SeededRandom", path: "Sources/System/SeededRandom", swiftSettings: optimizedInDebug),
         .target(name: "ByteText", path: "Sources/System/ByteText"),
         .target(
             name: "SystemSupport", dependencies: ["ByteText", "CLinux", system],
             path: "Sources/System/SystemSupport"),
         .target(
             name: "CephEncoding", dependencies: ["ByteText", "CCRC32C", nio],
-            path: "Sources/Ceph/CephEncoding"),
+            path: "Sources/Ceph/CephEncoding", swiftSettings: uncheckedExclusivity + optimizedInDebug),
         .target(
             name: "CephCommon", dependencies: ["ByteText", "CephEncoding", nio],
-            path: "Sources/Ceph/CephCommon"),
+            path: "Sources/Ceph/CephCommon", swiftSettings: uncheckedExclusivity),
         .target(
             name: "CephCluster", dependencies: ["CephCommon", "CephEncoding", "SystemSupport", nio],
-            path: "Sources/Ceph/CephCluster"),
+            path: "Sources/Ceph/CephCluster", swiftSettings: uncheckedExclusivity),
         .target(
             name: "CephPlacement", dependencies: ["CephCommon", "CephEncoding", nio],
-            path: "Sources/Ceph/CephPlacement"),
+            path: "Sources/Ceph/CephPlacement", swiftSettings: uncheckedExclusivity),
         .target(
             name: "CephTypes",
             dependencies: ["CephCluster", "CephCommon", "CephEncoding", "CephPlacement", nio],
-            path: "Sources/Ceph/CephTypes"),
+            path: "Sources/Ceph/CephTypes", swiftSettings: uncheckedExclusivity),
         .target(
             name: "DatabaseReader",
             dependencies: [
@@ -106,7 +131,7 @@ let package = Package(
             dependencies: [
                 "CLevelDB", "CLevelDBFiles", "CLinux", "CRocksDB", "CRocksDBFiles", "CephCommon",
                 "CephEncoding", "DatabaseReader", "LevelDBWriter", "SystemSupport", nio, system,
-            ], path: "Sources/Store/MonitorStore"),
+            ], path: "Sources/Store/MonitorStore", swiftSettings: uncheckedExclusivity),
         .target(
             name: "StoreAnalysis",
             dependencies: [
@@ -123,16 +148,16 @@ let package = Package(
         .target(
             name: "CephMessages",
             dependencies: ["CephCluster", "CephCommon", "CephEncoding", "CephPlacement", nio],
-            path: "Sources/Ceph/CephMessages"),
+            path: "Sources/Ceph/CephMessages", swiftSettings: uncheckedExclusivity),
         .target(
             name: "CephAuth", dependencies: ["COpenSSL", "CephCluster", "CephEncoding", nio],
-            path: "Sources/Ceph/CephAuth"),
+            path: "Sources/Ceph/CephAuth", swiftSettings: uncheckedExclusivity),
         .target(
             name: "Consensus",
             dependencies: [
                 "CephCluster", "CephCommon", "CephEncoding", "CephMessages", "MonitorStore", deque, nio,
             ],
-            path: "Sources/Monitor/Consensus", exclude: ["quorum.pml"]),
+            path: "Sources/Monitor/Consensus", exclude: ["quorum.pml"], swiftSettings: faultInjection),
         .target(
             name: "CephCommands",
             dependencies: ["ByteText", "CephCluster", "CephCommon", "CephEncoding", nio],
@@ -195,7 +220,8 @@ let package = Package(
                 "ByteText", "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "CephPlacement",
                 "Consensus", "Monitor", "MonitorServices", "MonitorStore", "SeededRandom", heap, nio,
             ], path: "Sources/Monitor/MonitorSimulation",
-            resources: [.embedInCode("Resources/trace.html")]),
+            resources: [.embedInCode("Resources/trace.html")],
+            swiftSettings: optimizedInDebug + faultInjection),
         .target(
             name: "MonitorHarness",
             dependencies: [
@@ -209,7 +235,7 @@ let package = Package(
                 "ByteText", "CLZ4", "CLinux", "COpenSSL", "CSnappy", "CZlib", "CZstandard", "CephAuth",
                 "CephCluster", "CephCommon", "CephEncoding", "CephMessages", "SystemSupport", nio,
                 nioConcurrency, nioPosix, system,
-            ], path: "Sources/Ceph/Messenger"),
+            ], path: "Sources/Ceph/Messenger", swiftSettings: uncheckedExclusivity),
         .target(
             name: "ClusterRecovery",
             dependencies: [
@@ -427,66 +453,3 @@ let package = Package(
     swiftLanguageModes: [.v6],
     cxxLanguageStandard: .cxx17
 )
-
-// By default a compiler process handles 25 files and reads the whole module for them, which doubles the build
-// time of large modules. SwiftPM forbids unsafe flags in a package that is a versioned dependency, so the
-// flags are omitted when this package is in a `checkouts` directory.
-//
-// Exclusivity checks take a tenth of a commit's instructions, mostly for `ByteBuffer` accesses. The modules
-// that move bytes therefore have them only in debug builds. The state machine, whose objects call each other,
-// always has them.
-//
-// A commit calls the Swift runtime thousands of times, and calls into a shared library are slower. The
-// monitor and its benchmark therefore link the runtime statically in every release build, as the released
-// programs do.
-if !Context.packageDirectory.contains("/checkouts/") {
-    let movingBytes = [
-        "CephEncoding", "CephCommon", "CephCluster", "CephPlacement", "CephTypes", "CephMessages", "CephAuth",
-        "MonitorStore", "Messenger",
-    ]
-    for target in package.targets where target.type != .system {
-        target.swiftSettings = [
-            .unsafeFlags(["-driver-batch-size-limit", "1000"], .when(configuration: .debug))
-        ]
-        if ["swift-ceph-mon", "monbench"].contains(target.name) {
-            target.swiftSettings?.append(.unsafeFlags(["-static-stdlib"], .when(configuration: .release)))
-            target.linkerSettings = [
-                .unsafeFlags(["-static-stdlib", "-use-ld=lld"], .when(configuration: .release))
-            ]
-        }
-        guard movingBytes.contains(target.name) else { continue }
-        target.swiftSettings?.append(
-            .unsafeFlags(["-enforce-exclusivity=unchecked"], .when(configuration: .release)))
-    }
-}
-
-// The bugs that `monsim --plant` injects are compiled only into debug builds, or on request. A released monitor has none.
-let wantsFaults = Context.environment["SWIFT_CEPH_MON_FAULTS"] == "1"
-for target in package.targets where ["Consensus", "MonitorSimulation"].contains(target.name) {
-    let define = SwiftSetting.define("FAULT_INJECTION", wantsFaults ? nil : .when(configuration: .debug))
-    target.swiftSettings = (target.swiftSettings ?? []) + [define]
-}
-
-// tools/dev/test-module and tools/release build only some targets and their dependencies.
-if let wanted = Context.environment["SWIFT_CEPH_MON_ONLY"] {
-    let targets = Dictionary(uniqueKeysWithValues: package.targets.map { ($0.name, $0) })
-    var reached: Set<String> = []
-    var packages: Set<String> = []
-    var open = wanted.split(separator: ",").map(String.init)
-    while let name = open.popLast() {
-        guard let target = targets[name], reached.insert(name).inserted else { continue }
-        for dependency in target.dependencies {
-            switch dependency {
-            case .byNameItem(let name, _), .targetItem(let name, _): open.append(name)
-            case .productItem(_, let package, _, _): package.map { _ = packages.insert($0) }
-            @unknown default: break
-            }
-        }
-    }
-    package.targets.removeAll { !reached.contains($0.name) }
-    package.products = []
-    package.dependencies.removeAll { dependency in
-        guard case .sourceControl(_, let location, _) = dependency.kind else { return false }
-        return !packages.contains { location.hasSuffix("/\($0)") }
-    }
-}

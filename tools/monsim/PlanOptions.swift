@@ -22,7 +22,7 @@ struct PlanOptions: ParsableArguments {
 
     @Option(
         help: ArgumentHelp(
-            "A bug to inject into every monitor. Needs a debug build, or one made with SWIFT_CEPH_MON_FAULTS=1.",
+            "A bug to inject into every monitor. Needs a debug build, or one made with --traits FaultInjection.",
             discussion: "One of \(InjectedFault.allCases.map(\.rawValue).joined(separator: ", "))."))
     var plant: String?
 

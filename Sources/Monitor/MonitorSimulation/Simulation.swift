@@ -13,7 +13,7 @@ package struct FaultInjectionUnavailable: Error, CustomStringConvertible {
 
     package var description: String {
         "cannot inject bugs: this build does not contain them; use a debug build, or build with "
-            + "`SWIFT_CEPH_MON_FAULTS=1 swift build -c release --product monsim`"
+            + "`swift build -c release --traits FaultInjection --product monsim`"
     }
 }
 
