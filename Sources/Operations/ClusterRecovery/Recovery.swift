@@ -135,11 +135,13 @@ package final class Recovery {
     private func offerShortPath() {
         // The plan reports a store that cannot be read.
         guard let store = try? SnapshotStore(path: MonitorDirectory(path: target.path).database),
-            let map = StoreProfile(store).monMap, map.count > 1,
+            case let profile = StoreProfile(store), let map = profile.monMap, map.count > 1,
             let name = Deployment.member(ofDirectory: target.path, in: map),
-            (try? StoreChecker.check(store))?.count(.error) == 0, !StoreProfile(store).hasUnfinishedSync
+            (try? StoreChecker.check(store))?.count(.error) == 0, !profile.hasUnfinishedSync
         else { return }
-        if case .old = StoreAge(of: StoreProfile(store).osdMap) { return }
+        if case .old = StoreAge(of: profile.osdMap, root: settings.root, report: { context.report($0) }) {
+            return
+        }
         context.report(
             "the store of mon.\(name) is intact. If that monitor was in the last quorum, no recovery is needed, and the OSDs can keep running: "
                 + "run `monstore-tool \(Escape.shellWord(target.path)) monmap --only \(Escape.shellWord(name))`, and start the monitor"

@@ -42,8 +42,9 @@ package struct RetentionPolicy: Equatable, Sendable {
                 try archive.unlessCorrupt(EventsFile(name, archive.keys)) ?? nil != nil
             else { continue }
             if resolution == .nothing {
-                try? FileSystem.remove(name.tailPath)
-                try? FileSystem.remove(name.path)
+                for path in [name.tailPath, name.path] where FileSystem.exists(path) {
+                    try FileSystem.remove(path)
+                }
             } else {
                 try segment.thinOut(archive.keys, keepingHours: resolution == .hourly)
             }

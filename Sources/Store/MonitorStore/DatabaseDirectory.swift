@@ -6,6 +6,11 @@ package enum DatabaseDirectory {
     /// Lists the file names; empty if the directory cannot be read.
     static func names(_ path: String) -> [String] { (try? namesOfFiles(in: path)) ?? [] }
 
+    /// Lists the file names for a copy. An unreadable directory must not pass for an empty one there.
+    static func allNames(_ path: String) throws -> [String] {
+        try translated { try FileSystem.names(in: path) }
+    }
+
     /// The total size of the regular files whose names end in `suffix`.
     package static func size(of path: String, suffix: String = "") -> UInt64 {
         names(path).filter { $0.hasSuffix(suffix) }.compactMap { try? FileStatus(of: "\(path)/\($0)") }

@@ -76,7 +76,7 @@ package final class ScratchMove {
         do {
             try step { try FileSystem.makeDirectory(counterpart, mode: 0o700) }
             // Closing the lock file would release the lock.
-            for name in DatabaseDirectory.names(copy) where name != "LOCK" {
+            for name in try DatabaseDirectory.allNames(copy) where name != "LOCK" {
                 try step { try StoreExchange.copyFile("\(copy)/\(name)", to: "\(counterpart)/\(name)") }
             }
             try step { try FileSystem.write([], to: "\(counterpart)/LOCK", mode: 0o600) }

@@ -8,7 +8,7 @@ extension StoreExchange {
         try translated { try FileSystem.makeDirectory(newDatabase, mode: 0o755) }
         do {
             // The new database gets its own LOCK file when it is opened.
-            for name in DatabaseDirectory.names(source) where name != "LOCK" {
+            for name in try DatabaseDirectory.allNames(source) where name != "LOCK" {
                 let (old, new) = ("\(source)/\(name)", "\(newDatabase)/\(name)")
                 let isTable = name.hasSuffix(".ldb") || name.hasSuffix(".sst")
                 if isTable, (try? FileSystem.hardLink(old, as: new)) != nil { continue }

@@ -124,4 +124,20 @@ struct FullDiskCompactionTests {
             #expect(try Tool.run(store, "list-crc").output == expected, "step \(steps)")
         }
     }
+
+    @Test func `A scratch copy that cannot be listed is not replaced by an empty store`() throws {
+        let expected = try makeStore(.leveldb, live: 1)
+        let holder = "\(scratch.path)/monstore-compact.1"
+        try Program.run("sh", ["-c", "mkdir $1; cp -a $0/store.db $1", store, holder])
+        do {
+            let move = try ScratchMove(database: "\(store)/store.db")
+            try move.leave(for: "\(holder)/store.db")
+            // The copy is away between the first two steps, when its files are listed.
+            var renames = [[holder, holder + "~"], [holder + "~", holder]]
+            move.willStep = { if !renames.isEmpty { try Program.run("mv", renames.removeFirst()) } }
+            #expect(throws: StoreError.self) { try move.finish() }
+            try move.willStep()
+        }
+        #expect(try Tool.run(store, "list-crc").output == expected)
+    }
 }

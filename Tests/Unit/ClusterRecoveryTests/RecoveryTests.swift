@@ -208,4 +208,17 @@ import Testing
             (SuspendedStretchMode(new, osdMap)?.steps.last?.contains("enable_stretch_mode") ?? false) != stays
         )
     }
+
+    @Test func `An OSD that cannot be read is named, and does not show that a store is the newest`() throws {
+        let osd = "\(host.path)/var/lib/ceph/osd/ceph-3"
+        try FileManager.default.createDirectory(atPath: osd, withIntermediateDirectories: true)
+        for (name, text) in ["whoami": "3", "ceph_fsid": Self.fsid] {
+            try text.write(toFile: "\(osd)/\(name)", atomically: false, encoding: .utf8)
+        }
+        let store = try SnapshotStore(path: "\(Fixtures.directory)/stores/small/store.db")
+        var lines: [String] = []
+        let age = StoreAge(of: StoreProfile(store).osdMap, root: host.path) { lines.append($0) }
+        #expect("\(age)" == "unknown")
+        #expect(lines.count == 1 && lines[0].hasPrefix("osd.3 was not checked"), "\(lines)")
+    }
 }

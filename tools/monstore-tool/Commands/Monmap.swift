@@ -111,7 +111,7 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
                 ? "\(minutes) minutes" : minutes < 2880 ? "\(minutes / 60) hours" : "\(minutes / 1440) days"
             return "\(time.toTheSecond) UTC, \(age) ago"
         }
-        let age = StoreAge(of: profile.osdMap)
+        let age = StoreAge(of: profile.osdMap) { Terminal.note($0) }
         let meaning =
             switch age {
             case .newest: "No active OSD on this host has a newer osdmap"
@@ -267,7 +267,10 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
     /// Stops an undo that would roll back osdmaps which OSDs may already have received.
     private func refuseOlderMaps(_ kept: String, _ directory: MonitorDirectory) throws {
         func newest(_ path: String) -> UInt64? {
-            try? SnapshotStore(path: path).version("osdmap", "last_committed")
+            do { return try SnapshotStore(path: path).version("osdmap", "last_committed") } catch {
+                Terminal.note("cannot check whether the undo rolls back osdmaps: \(error)")
+                return nil
+            }
         }
         guard let old = newest(kept), let new = newest(directory.database), old < new else { return }
         let evidence = "the monitor has since committed osdmap e\(new), and the old database ends at e\(old)"

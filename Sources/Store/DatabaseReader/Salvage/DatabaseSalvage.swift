@@ -100,9 +100,14 @@ package final class DatabaseSalvage {
                         "has \(size) bytes, but the MANIFEST records \(file.meta.size): it was replaced by an older file"
                 ))
         }
+        do { deletedRanges += try file.deletedRanges(verifyChecksums: true) } catch {
+            // The keys of a lost deletion come back. Other corruption in the table has been reported already.
+            if lost.isEmpty {
+                lost.append(LostPart(file: table.file.displayName, reason: "has unreadable range deletions"))
+            }
+        }
         if !lost.isEmpty { hasLostTables = true }
         lost.forEach(note)
-        deletedRanges += (try? file.deletedRanges(verifyChecksums: true)) ?? []
     }
 
     // MARK: Logs
