@@ -17,16 +17,20 @@ import Testing
     }
 
     @Test func `Every path and link on a page exists`() throws {
-        for page in try MarkdownPage.ofPackage() {
-            let text = try Self.text(of: page.path)
-            let missing = try missingPaths(in: text) + brokenLinks(in: text, of: page.path)
-            #expect(missing == [], "\(page.path)")
+        let pages =
+            try FileManager.default.contentsOfDirectory(atPath: Self.root).filter { $0.hasSuffix(".md") }
+            + Repository.files(in: ["docs", "Sources", "Tests", "tools"], suffix: ".md")
+        #expect(pages.count > 25)
+        for page in pages {
+            let text = try Repository.text(of: page)
+            let missing = try missingPaths(in: text) + brokenLinks(in: text, of: page)
+            #expect(missing == [], "\(page)")
         }
     }
 
     @Test func `Wrong paths, file names and headings are found`() throws {
-        let paths = "`tools/try`, tools/gone. `Gone.swift` `Rules.swift` `Old/Rules.swift` `Tests/Unit/NAME`"
-        #expect(missingPaths(in: paths) == ["tools/gone", "Gone.swift", "Old/Rules.swift"])
+        let paths = "`tools/try`, tools/gone. `Gone.swift` `Tier.swift` `Old/Tier.swift` `Tests/Unit/NAME`"
+        #expect(missingPaths(in: paths) == ["tools/gone", "Gone.swift", "Old/Tier.swift"])
         let links = "[a](gone.md) [b](../README.md#quick-start) [c](#gone) [d](https://ceph.io)"
         #expect(try brokenLinks(in: links, of: "docs/limits.md") == ["gone.md", "#gone"])
     }
@@ -57,7 +61,8 @@ import Testing
 
     /// The anchors that GitHub generates for a page's headings.
     private static func anchors(of path: String) throws -> [String] {
-        try text(of: path).components(separatedBy: "\n").filter { $0.hasPrefix("#") }.map { heading in
+        try Repository.text(of: path).components(separatedBy: "\n").filter { $0.hasPrefix("#") }.map {
+            heading in
             let title = heading.drop { "# ".contains($0) }.lowercased().replacing(" ", with: "-")
             return title.filter { $0.isLetter || $0.isNumber || "-_".contains($0) }
         }
@@ -67,7 +72,4 @@ import Testing
         FileManager.default.fileExists(atPath: "\(root)/\(path)")
     }
 
-    private static func text(of path: String) throws -> String {
-        try String(contentsOfFile: "\(root)/\(path)", encoding: .utf8)
-    }
 }
