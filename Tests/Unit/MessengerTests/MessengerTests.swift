@@ -159,8 +159,8 @@ final class Recorder: Dispatcher {
         try await right.wait({ $0.tids.count > Int(count) }, "not all messages came")
         try await Task.sleep(nanoseconds: 50_000_000)
         #expect(right.state.withLockedValue { $0.tids } == Array(0...count))
-        let back = left.state.withLockedValue { $0.tids }
-        #expect(back == back.sorted() && Set(back).count == back.count)
+        try await left.wait({ $0.tids.count >= Int(count) }, "not all replies came")
+        #expect(left.state.withLockedValue { $0.tids } == Array(1...count))
         #expect(left.state.withLockedValue { $0.connections.count } == 1)
         let opened = right.state.withLockedValue { $0.ready }
         print("the connection was opened \(opened) times")

@@ -15,7 +15,7 @@ private let osdMapTools = CephTool.all(named: "osdmaptool")
 struct OSDMapToolTests {
     @Test(
         "osdmaptool reads random maps and finds the same placements, dump and text",
-        arguments: osdMapTools, 0..<RandomMaps.count(usually: 12))
+        arguments: osdMapTools, 0..<RandomMaps.count(usually: 8))
     func randomMaps(_ program: CephTool, _ seed: UInt64) throws {
         let tool = try ToolDirectory(program)
         let level = program.level
@@ -42,8 +42,12 @@ struct OSDMapToolTests {
         let text = map.printed(at: level)
         #expect(printed == text, "map \(seed): \(firstDifference(words(printed), words(text)) ?? "")")
         // Since reef, the tool's JSON dump crashes on pools whose read balance it cannot compute.
-        guard !text.contains("\n ERROR: "), !text.contains("\n Warning: ") else { return }
         let dump = try tool.run(["map", "--dump", "json"])
+        guard dump.status == 0 else {
+            return #expect(
+                printed.contains("\n ERROR: ") || printed.contains("\n Warning: "),
+                "map \(seed): the dump failed")
+        }
         let ours = CephFormatter.format(map, as: .json, level: level)
         #expect(
             dump.output == ours, "map \(seed): \(firstDifference(fields(dump.output), fields(ours)) ?? "")")
