@@ -223,11 +223,17 @@ let package = Package(
             resources: [.embedInCode("Resources/trace.html")],
             swiftSettings: optimizedInDebug + faultInjection),
         .target(
+            name: "MonitorStepping",
+            dependencies: [
+                "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "Consensus", "MonitorServices",
+                "MonitorStore", nio,
+            ], path: "Sources/Monitor/MonitorStepping"),
+        .target(
             name: "MonitorHarness",
             dependencies: [
                 "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "CephPlacement", "CephTypes",
-                "Consensus", "DatabaseReader", "Monitor", "MonitorServices", "MonitorStore", "SeededRandom",
-                "StoreAnalysis", "SystemSupport", nio,
+                "Consensus", "DatabaseReader", "Monitor", "MonitorServices", "MonitorStepping",
+                "MonitorStore", "SeededRandom", "StoreAnalysis", "SystemSupport", nio,
             ], path: "Sources/Monitor/MonitorHarness"),
         .target(
             name: "Messenger",
@@ -301,12 +307,18 @@ let package = Package(
             dependencies: [
                 "CTCMalloc", "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "CephPlacement",
                 "ClusterArchive", "ClusterPlan", "Consensus", "Monitor", "MonitorHarness", "MonitorServices",
-                "MonitorStore", "SeededRandom", argumentParser, nio,
+                "MonitorStepping", "MonitorStore", "SeededRandom", argumentParser, nio,
             ],
             path: "tools/bench/mapbench"),
 
         .testTarget(name: "TidyTests", dependencies: ["TestSupport"], path: "Tests/Unit/TidyTests"),
         .target(name: "TestSupport", path: "Tests/Support/TestSupport"),
+        .target(
+            name: "TestClusters",
+            dependencies: [
+                "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "CephPlacement", "Consensus",
+                "MonitorServices", "MonitorStepping", "MonitorStore", "TestSupport", nio,
+            ], path: "Tests/Support/TestClusters"),
         .target(
             name: "DamagedStores",
             dependencies: [
@@ -387,11 +399,19 @@ let package = Package(
             dependencies: ["CephCluster", "CephEncoding", "CephMessages", "Consensus", "MonitorStore", nio],
             path: "Tests/Unit/ConsensusTests"),
         .testTarget(
+            name: "MonitorServicesTests",
+            dependencies: [
+                "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages", "CephPlacement",
+                "Consensus", "MonitorServices", "MonitorStepping", "MonitorStore", "SeededRandom",
+                "TestClusters", "TestSupport", nio,
+            ], path: "Tests/Unit/MonitorServicesTests"),
+        .testTarget(
             name: "MonitorTests",
             dependencies: [
                 "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
                 "CephPlacement", "CephTypes", "Consensus", "Monitor", "MonitorHarness", "MonitorServices",
-                "MonitorStore", "SeededRandom", "StoreAnalysis", "TestSupport", nio,
+                "MonitorStepping", "MonitorStore", "SeededRandom", "StoreAnalysis", "TestClusters",
+                "TestSupport", nio,
             ], path: "Tests/Unit/MonitorTests"),
         .testTarget(
             name: "MonitorSimulationTests",
@@ -415,8 +435,8 @@ let package = Package(
             name: "ClusterWatchTests",
             dependencies: [
                 "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "ClusterArchive", "ClusterWatch",
-                "Monitor", "MonitorHarness", "MonitorStore", "StatusPage", "StoreAnalysis", "TestSupport",
-                "WebPort", nio, nioConcurrency, nioPosix,
+                "Monitor", "MonitorHarness", "MonitorStepping", "MonitorStore", "StatusPage", "StoreAnalysis",
+                "TestSupport", "WebPort", nio, nioConcurrency, nioPosix,
             ], path: "Tests/Unit/ClusterWatchTests"),
         .testTarget(
             name: "ClusterPlanTests",

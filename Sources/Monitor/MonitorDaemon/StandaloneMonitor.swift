@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import Monitor
+import MonitorServices
 import MonitorStore
 import NIOCore
 

@@ -3,6 +3,7 @@ import CephEncoding
 import CephMessages
 import Consensus
 import Monitor
+import MonitorServices
 import MonitorStore
 import NIOCore
 import SeededRandom

@@ -1,5 +1,4 @@
 import Glibc
-
 import SystemPackage
 
 extension Errno {

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// The commands and options that scripts use: `Fixtures/compatibility/arguments.txt`.
-@Suite(.tier(.ceph)) struct ArgumentsTests {
+@Suite(.tier(.slow)) struct ArgumentsTests {
     private struct Help: Decodable {
         let command: Command
     }

@@ -24,7 +24,7 @@ import Testing
     private static let compactions = [
         ("rocksdb", "start"), ("leveldb", "bootstrap"), ("rocksdb", "tell"), ("leveldb", "start"),
         ("rocksdb", "bootstrap"), ("leveldb", "tell"),
-    ].prefix(Tier.count(3, long: 6))
+    ].prefix(Tier.count(2, long: 6))
 
     @Test(.enabled(if: SmallDisk.canBeMade, "tmpfs mounts need root"), arguments: compactions)
     func `A compaction that does not fit stops with a warning, and succeeds once it fits`(

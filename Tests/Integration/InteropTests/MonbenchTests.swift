@@ -27,7 +27,9 @@ struct MonbenchTests {
         }
     }
 
-    @Test func `a fleet settles after every scenario, and refuses a cluster that has OSDs`() throws {
+    @Test(.tier(.all)) func `a fleet settles after every scenario, and refuses a cluster that has OSDs`()
+        throws
+    {
         let cluster = try OwnCluster(options: "paxos_propose_interval = 0.1")
         let arguments = [
             "fleet", cluster.configuration, "--osds=60", "--seconds=1", "--timeout=120", "-f", "json",

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Compares the fast linearizability check with an exhaustive search of all orders.
-@Suite(.tier(.ceph)) struct RegisterHistoryTests {
+@Suite(.tier(.slow)) struct RegisterHistoryTests {
     @Test(arguments: [false, true])
     func `the check agrees with a search through all orders`(isReplaced: Bool) {
         var random = SeededRandom(seed: isReplaced ? 1 : 2)

@@ -171,7 +171,7 @@ struct SelfRepairTests {
         try await scrub(cluster, ledger)
     }
 
-    @Test(arguments: [nil] + CephRoot.all)
+    @Test(arguments: ([nil] + CephRoot.all).suffix(Tier.count(1, long: 3)))
     func `a running monitor replaces its store from Ceph's monitors, and warns until the old one is removed`(
         root: CephRoot?
     ) async throws {

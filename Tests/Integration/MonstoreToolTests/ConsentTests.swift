@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Runs every command that asks for confirmation, with each stream a terminal, a pipe or closed.
-@Suite(.tier(.ceph), .serialized) struct ConsentTests {
+@Suite(.tier(.slow), .serialized) struct ConsentTests {
     enum Command: CaseIterable {
         case recover, rescue, undelete, monmap, undoMonmap, convert, rebuild, repair
     }

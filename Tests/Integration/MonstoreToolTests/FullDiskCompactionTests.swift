@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// Compacts, as root, a store that belongs to another user and is on a nearly full disk.
-@Suite(.tier(.ceph), .serialized, .enabled(if: SmallDisk.canBeMade, "tmpfs mounts need root"))
+@Suite(.tier(.slow), .serialized, .enabled(if: SmallDisk.canBeMade, "tmpfs mounts need root"))
 struct FullDiskCompactionTests {
     private let disk: SmallDisk
     private let scratch: TemporaryDirectory

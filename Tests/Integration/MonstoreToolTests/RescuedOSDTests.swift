@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// `rescue` and `recover` with OSDs that have seen different maps.
-@Suite(.tier(.ceph)) struct RescuedOSDTests {
+@Suite(.tier(.slow)) struct RescuedOSDTests {
     private let staged: StagedOSDs
     private var directory: TemporaryDirectory { staged.directory }
     private var old: String { staged.old }

@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 /// Tests how `check` reports the files and releases that decide whether ceph-mon starts.
-@Suite(.tier(.ceph)) struct StartupCheckTests {
+@Suite(.tier(.slow)) struct StartupCheckTests {
     private let directory: TemporaryDirectory
     private let store: String
 

@@ -5,7 +5,7 @@ import Testing
 @testable import MonitorSimulation
 
 /// Elections with the `connectivity` strategy, which missed heartbeats start before the scores reflect a fault.
-@Suite(.tier(.ceph)) struct ConnectivityTests {
+@Suite(.tier(.slow)) struct ConnectivityTests {
     /// Starts five monitors, and cuts the links between the two groups at a moment that depends on the seed.
     private func cluster(seed: UInt64, cutting one: [Int], from other: [Int]) throws -> Simulation {
         var plan = SimulationPlan(seed: seed, monitors: 5, seconds: 60)
@@ -32,7 +32,7 @@ import Testing
         return Double(longest) / 1e9
     }
 
-    @Test(arguments: 1...6 as ClosedRange<UInt64>)
+    @Test(arguments: 1...Tier.count(UInt64(2), long: 6))
     func `writes pause for less than four seconds when the sites lose each other`(seed: UInt64) throws {
         let simulation = try cluster(seed: seed, cutting: [0, 1], from: [2, 3])
         let gap = longestCommitGap(in: simulation, seconds: 15)
@@ -44,7 +44,7 @@ import Testing
         #expect(simulation.violation == nil)
     }
 
-    @Test(arguments: [[1], [2, 3], [1, 2, 3]], 1...2 as ClosedRange<UInt64>)
+    @Test(arguments: [[1], [2, 3], [1, 2, 3]], 1...Tier.count(UInt64(1), long: 2))
     func `a monitor that reaches all others takes over from a leader that does not`(
         unreachable: [Int], seed: UInt64
     ) throws {

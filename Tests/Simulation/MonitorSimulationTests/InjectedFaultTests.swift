@@ -7,7 +7,7 @@ import Testing
 
 /// Verifies that the invariant checker finds every injectable bug, and that a monitor's own invariant checks stop the
 /// bugs that they cover before any data is harmed.
-@Suite(.tier(.ceph)) struct InjectedFaultTests {
+@Suite(.tier(.slow)) struct InjectedFaultTests {
     /// The faults that expose a bug quickly, and the invariants that it may violate first. The second set is empty for
     /// bugs that only the monitor's own checks catch, because their damage takes many runs to appear.
     private static func plan(for bug: InjectedFault) -> (

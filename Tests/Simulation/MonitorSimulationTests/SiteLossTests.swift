@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// A short run of `monsim sites`.
-@Suite(.tier(.ceph)) struct SiteLossTests {
+@Suite(.tier(.slow)) struct SiteLossTests {
     @Test(arguments: 1...3 as ClosedRange<UInt64>)
     func `Writes go on without a site, and nothing is lost when it comes back`(seed: UInt64) throws {
         let simulation = try Simulation(SimulationPlan(seed: seed, monitors: 5, seconds: 60, kinds: []))

@@ -3,7 +3,7 @@ import MonitorSimulation
 import TestSupport
 import Testing
 
-@Suite(.tier(.ceph)) struct UpgradeTests {
+@Suite(.tier(.slow)) struct UpgradeTests {
     @Test func `a cluster's release follows an upgrade, whichever program leads`() throws {
         var levels: Set<String> = []
         for seed: UInt64 in 1...12 {

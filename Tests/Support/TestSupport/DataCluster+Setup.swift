@@ -9,7 +9,8 @@ extension DataCluster {
     /// - Parameters:
     ///   - originals: the monitors that run ceph-mon.
     ///   - options: lines for `[global]`.
-    package convenience init(_ setup: ClusterSetup, originals: Set<String> = [], options: String = "") throws {
+    package convenience init(_ setup: ClusterSetup, originals: Set<String> = [], options: String = "") throws
+    {
         let isStretch = setup.election == .stretch
         // Tests kill the OSDs of a site, and memstore would lose their data.
         try self.init(

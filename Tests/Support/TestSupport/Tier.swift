@@ -3,8 +3,10 @@ import Testing
 
 /// The extent of a test run, from `TEST_TIER`. Each tier includes the lower ones.
 package enum Tier: Comparable, CaseIterable, Sendable {
-    /// Needs no Ceph, and leaves out the tests with many inputs.
     case quick
+    /// The tests that take long, but need no Ceph.
+    case slow
+    /// The tests that need Ceph, or another program that `tools/setup --tests` installs.
     case ceph
     /// The long variant of every test.
     case all
@@ -29,6 +31,8 @@ package enum Tier: Comparable, CaseIterable, Sendable {
 extension Trait where Self == ConditionTrait {
     /// Skips a test in the lower tiers.
     package static func tier(_ lowest: Tier) -> Self {
-        .enabled(if: Tier.current >= lowest, Comment(rawValue: "runs in the tier \(lowest)"))
+        let reason = lowest == .ceph ? "needs Ceph or other test programs" : "takes long"
+        return .enabled(
+            if: Tier.current >= lowest, Comment(rawValue: "\(reason); runs with TEST_TIER=\(lowest)"))
     }
 }

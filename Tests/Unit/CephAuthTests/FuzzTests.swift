@@ -7,7 +7,7 @@ import TestSupport
 import Testing
 
 /// Feeds 100,000 corrupt inputs to both sides. Each must end in a reply or an ``AuthError``.
-@Suite(.tier(.ceph)) struct FuzzTests {
+@Suite(.tier(.slow)) struct FuzzTests {
     private static let ciphers: [CryptoKey.Kind] = [.aes, .aes256k]
 
     /// Corrupt plaintext, correctly sealed with the peer's key.

@@ -4,7 +4,7 @@ import SeededRandom
 import TestSupport
 import Testing
 
-@Suite(.tier(.ceph)) struct FuzzTests {
+@Suite(.tier(.slow)) struct FuzzTests {
     @Test func `Corrupt input gives an error or a value, never a trap`() {
         let whole = AddressTests.vector
         var random = SeededRandom(seed: 1)

@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// Corrupt messages give an error or a message, and never a trap.
-@Suite(.tier(.ceph)) struct HostileMessageTests {
+@Suite(.tier(.slow)) struct HostileMessageTests {
     /// Runs every operation that a monitor applies to a received message.
     private func use(_ message: any CephMessage) {
         _ = message.encodedPayload()

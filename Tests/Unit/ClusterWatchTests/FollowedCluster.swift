@@ -5,6 +5,7 @@ import ClusterArchive
 import ClusterWatch
 import Monitor
 import MonitorHarness
+import MonitorStepping
 import MonitorStore
 import NIOCore
 import TestSupport

@@ -51,7 +51,7 @@ struct LiveWriterTests {
     }
 
     @Test(
-        "Every snapshot equals the result of some prefix of the batches", .tier(.ceph),
+        "Every snapshot equals the result of some prefix of the batches", .tier(.slow),
         .timeLimit(.minutes(5)),
         arguments: Writer.allCases)
     func consistentPrefixes(kind: Writer) throws {

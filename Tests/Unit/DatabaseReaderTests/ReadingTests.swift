@@ -37,7 +37,7 @@ struct ReadingTests {
         #expect(snapshot.lastSequence == 7)
     }
 
-    @Test("Cursor, look-ups and sizes agree with LevelDB", .tier(.ceph), arguments: [true, false])
+    @Test("Cursor, look-ups and sizes agree with LevelDB", .tier(.slow), arguments: [true, false])
     func manyLevels(snappy: Bool) throws {
         let directory = TemporaryDirectory()
         let database = try TestDatabase(directory.path, snappy: snappy, writeBuffer: 64 << 10)

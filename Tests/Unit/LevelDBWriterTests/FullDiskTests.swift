@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// Tests the tool when writes fail.
-@Suite(.tier(.ceph)) struct FullDiskTests {
+@Suite(.tier(.slow)) struct FullDiskTests {
     private let directory: TemporaryDirectory
 
     init() throws { directory = try TemporaryDirectory() }

@@ -5,7 +5,7 @@ import TestSupport
 import Testing
 
 /// Kills the tool's process at arbitrary moments.
-@Suite(.tier(.ceph)) struct KillTests {
+@Suite(.tier(.slow)) struct KillTests {
     private let directory: TemporaryDirectory
     private let original: String
     private let expected: Data

@@ -34,7 +34,7 @@ import Testing
         return model
     }
 
-    @Test(.tier(.ceph), arguments: [(40, 0), (41, 1), (42, 3000), (43, 10_000)])
+    @Test(.tier(.slow), arguments: [(40, 0), (41, 1), (42, 3000), (43, 10_000)])
     func `LevelDB reads a built store, and can continue writing`(seed: UInt64, count: Int) throws {
         var model = model(seed: seed, count: count)
         try build(model.sorted, DurableDirectory(path: path))

@@ -2,6 +2,7 @@ import CephCluster
 import CephEncoding
 import Foundation
 import Monitor
+import MonitorServices
 import MonitorStore
 import NIOCore
 import TestSupport

@@ -11,7 +11,6 @@ import Testing
 
 /// A failure report counts until it is cancelled or stale, whichever monitor leads.
 @Suite struct FailureReportTests {
-    typealias World = OSDMapMessageTests.World
 
     /// Three monitors, and four OSDs that are connected to one of them. osd.0 and osd.1 report osd.3.
     private struct Cluster {
@@ -26,15 +25,16 @@ import Testing
             self.rank = rank
             let admin = quorum.connect(EntityName(.client, 1), at: EntityAddressVector(), to: 0)
             for osd in 0..<4 as Range<Int32> {
-                let arguments = CommandArguments(prefix: "osd new", ["uuid": .string("\(World.uuid(osd))")])
+                let arguments = CommandArguments(
+                    prefix: "osd new", ["uuid": .string("\(OSDCluster.uuid(osd))")])
                 quorum.monitors[0].execute(arguments, session: admin) { _ in }
                 try quorum.advance(seconds: 1)
                 let session = quorum.connect(
-                    EntityName(.osd, Int64(osd)), at: World.addresses(osd, 6800), to: rank)
+                    EntityName(.osd, Int64(osd)), at: OSDCluster.addresses(osd, 6800), to: rank)
                 var boot = MOSDBoot(
-                    clusterAddresses: World.addresses(osd, 6804), features: CephFeatures.all.rawValue)
+                    clusterAddresses: OSDCluster.addresses(osd, 6804), features: CephFeatures.all.rawValue)
                 boot.superblock.clusterFSID = monitor.monmap.fsid
-                boot.superblock.osdFSID = World.uuid(osd)
+                boot.superblock.osdFSID = OSDCluster.uuid(osd)
                 monitor.receive(MessageEnvelope(boot), on: session.connection)
                 osds.append(session)
             }
@@ -44,7 +44,7 @@ import Testing
 
         func report(_ flags: MOSDFailure.Flags) throws {
             let message = MOSDFailure(
-                fsid: monitor.monmap.fsid, targetOSD: 3, targetAddresses: World.addresses(3, 6800),
+                fsid: monitor.monmap.fsid, targetOSD: 3, targetAddresses: OSDCluster.addresses(3, 6800),
                 epoch: map.epoch, flags: flags, failedFor: 10)
             for session in osds.prefix(2) {
                 monitor.receive(MessageEnvelope(message), on: session.connection)
@@ -110,14 +110,14 @@ import Testing
     }
 
     @Test func `a stale report expires`() throws {
-        let world = try World(osds: 4, settings: ["osd_heartbeat_stale": "60"])
+        let world = try OSDCluster(osds: 4, settings: ["osd_heartbeat_stale": "60"])
         try world.tell(world.failure(of: 3, for: 30, .failed), from: world.osd(0), wait: .seconds(60))
         try world.tell(world.failure(of: 3, for: 30, .failed), from: world.osd(1), wait: .seconds(10))
         #expect(world.map.isUp(3))
     }
 
     @Test func `a cancellation counts while nodown is set`() throws {
-        let world = try World(osds: 4)
+        let world = try OSDCluster(osds: 4)
         for osd in [0, 1] as [Int32] {
             try world.tell(world.failure(of: 3, for: 0, .failed), from: world.osd(osd))
         }

@@ -3,6 +3,7 @@ import CephCommon
 import CephEncoding
 import CephMessages
 import MonitorHarness
+import MonitorStepping
 import Testing
 
 @testable import CephCommands

@@ -8,7 +8,6 @@ import Testing
 
 /// If OSDs have newer maps than the monitors, the store is outdated and must not make the OSDs delete pools.
 @Suite struct OldStoreTests {
-    private typealias World = OSDMapMessageTests.World
 
     private func beacon(_ epoch: UInt32) -> MOSDBeacon {
         var message = MOSDBeacon()
@@ -16,14 +15,14 @@ import Testing
         return message
     }
 
-    private func health(_ world: World) throws -> String {
+    private func health(_ world: OSDCluster) throws -> String {
         String(buffer: try world.monitor.ask("health", ["detail": "detail"]).output)
     }
 
     @Test func `osdmap updates are frozen when an OSD has seen a later epoch, until an operator allows them`()
         throws
     {
-        let world = try World(osds: 2)
+        let world = try OSDCluster(osds: 2)
         let epoch = world.map.epoch
         try world.tell(beacon(epoch + 5), from: world.osd(1), wait: .seconds(20))
         #expect(try world.monitor.ask("osd set", ["key": .string("noout")]).code == -1)
@@ -46,7 +45,7 @@ import Testing
     }
 
     @Test func `an OSD with a different map for an epoch that no OSD has fetched gets no full map`() throws {
-        let world = try World(osds: 2)
+        let world = try OSDCluster(osds: 2)
         let service = world.monitor.services.osdMaps
         let epoch = world.map.epoch
         // Simulate a restart from an old copy of the store, which the cluster has since diverged from.
@@ -81,7 +80,7 @@ import Testing
     }
 
     @Test func `an OSD that has seen only committed epochs changes nothing`() throws {
-        let world = try World(osds: 2)
+        let world = try OSDCluster(osds: 2)
         let epoch = world.map.epoch
         try world.tell(beacon(epoch), from: world.osd(1), wait: .seconds(20))
         _ = try world.monitor.ask("osd set", ["key": .string("noout")])

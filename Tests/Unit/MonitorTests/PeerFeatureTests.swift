@@ -9,18 +9,17 @@ import Testing
 
 /// Tests how monitors track their peers' features, and which features the OSD map requires.
 @Suite struct PeerFeatureTests {
-    typealias World = OSDMapMessageTests.World
 
     /// The features of a kernel client.
     private static let old = CephFeatures(rawValue: 0x3f01_cfb8_ffed_ffff)
 
-    private func requireReef(_ world: World) throws -> CommandReply {
+    private func requireReef(_ world: OSDCluster) throws -> CommandReply {
         try world.monitor.ask("osd set-require-min-compat-client", ["version": .string("reef")])
     }
 
     @Test func `clients that are too old are counted before a requirement locks them out`() throws {
-        let world = try World(osds: 1, release: .tentacle)
-        let session = world.session(EntityName(.client, 4100), World.addresses(0, 9900))
+        let world = try OSDCluster(osds: 1, release: .tentacle)
+        let session = world.session(EntityName(.client, 4100), OSDCluster.addresses(0, 9900))
         session.features = Self.old.subtracting(CephFeatures(rawValue: 1 << 31))
         let refusal = try requireReef(world)
         #expect(refusal.code == -1)
@@ -31,7 +30,7 @@ import Testing
     }
 
     @Test func `clients of the other monitors count too`() throws {
-        let world = try World(osds: 1, release: .tentacle)
+        let world = try OSDCluster(osds: 1, release: .tentacle)
         var map = FeatureMap()
         map.add(.client, .serverLuminous)
         world.monitor.paxos.featureMaps.take(CephEncoder.encode(map), from: 1)
@@ -48,7 +47,7 @@ import Testing
     }
 
     @Test func `new clients must have the features that the map uses`() throws {
-        let world = try World(osds: 3, release: .tentacle)
+        let world = try OSDCluster(osds: 3, release: .tentacle)
         let service = world.monitor.services.osdMaps
         var asked: [EntityType: CephFeatures] = [:]
         service.onRequirementsChanged = { asked = $0 }

@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import MonitorHarness
+import MonitorStepping
 import MonitorStore
 import NIOCore
 import StoreAnalysis

@@ -11,11 +11,11 @@ import Testing
 
 /// Counts the work of the monitor's thread, the epochs and the queued bytes at one size and at ten times that size.
 @Suite struct ScaleTests {
-    private let world: OSDMapMessageTests.World
+    private let world: OSDCluster
     private var service: OSDMapService { world.monitor.services.osdMaps }
 
     init() throws {
-        world = try OSDMapMessageTests.World(osds: 3, settings: ["mon_max_pg_per_osd": "10000"])
+        world = try OSDCluster(osds: 3, settings: ["mon_max_pg_per_osd": "10000"])
     }
 
     private func send(_ json: String, from session: Session, tid: UInt64 = 1) {
@@ -25,7 +25,7 @@ import Testing
     }
 
     private func client() -> Session {
-        world.session(EntityName(.client, 9), OSDMapMessageTests.World.addresses(9, 9000))
+        world.session(EntityName(.client, 9), OSDCluster.addresses(9, 9000))
     }
 
     private var replies: [(tid: UInt64, code: Int32)] {

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Tests corruption in the records of 18.2 and 20.2 monitors.
-@Suite(.tier(.ceph)) struct NewerStoreTests {
+@Suite(.tier(.slow)) struct NewerStoreTests {
     /// Keys whose values are also in the Paxos log, by record type.
     private static let records = [
         "logm/audit/00000003", "logm/5", "osdmap/5", "osdmap/full_7", "mdsmap/3", "monmap/2", "mgrstat/1",

@@ -20,7 +20,7 @@ import Testing
     }
 
     @Test(
-        .tier(.ceph),
+        .tier(.slow),
         arguments: SmallStore.allCases.flatMap { small in PlantedDamage.all(in: small).map { (small, $0) } })
     func `Corruption is found, reported and repaired`(small: SmallStore, damage: PlantedDamage) throws {
         let store = try DamagedStore(small)
@@ -105,7 +105,7 @@ import Testing
     }
 
     /// Checking and repairing must terminate, whatever the store contains.
-    @Test(.tier(.ceph), arguments: 1...4 as ClosedRange<UInt64>)
+    @Test(.tier(.slow), arguments: 1...4 as ClosedRange<UInt64>)
     func `Any corruption is survived`(seed: UInt64) throws {
         var random = SeededRandom(seed: seed)
         let store = try DamagedStore()

@@ -10,7 +10,7 @@ import Testing
 @testable import StoreAnalysis
 
 /// Whichever stores survive a disaster, an OSD whose maps were read must never delete an existing pool.
-@Suite(.tier(.ceph)) struct WorstDayTests {
+@Suite(.tier(.slow)) struct WorstDayTests {
     private let old: MemoryStore
     private let first: OSDMap
 

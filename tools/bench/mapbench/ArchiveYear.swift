@@ -8,6 +8,7 @@ import Consensus
 import Monitor
 import MonitorHarness
 import MonitorServices
+import MonitorStepping
 import MonitorStore
 import NIOCore
 import SeededRandom

@@ -3,6 +3,7 @@ import CephEncoding
 import CephPlacement
 import Monitor
 import MonitorHarness
+import MonitorStepping
 import MonitorStore
 
 /// Starts a single monitor without a disk or a network.

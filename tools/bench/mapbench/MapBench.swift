@@ -1,7 +1,7 @@
 import ArgumentParser
-import CephPlacement
 import CTCMalloc  // the daemon's allocator
 import CephEncoding
+import CephPlacement
 import Foundation
 import NIOCore
 

@@ -6,6 +6,7 @@ import Consensus
 import Monitor
 import MonitorHarness
 import MonitorServices
+import MonitorStepping
 import MonitorStore
 import NIOCore
 

@@ -28,7 +28,6 @@ extension Monitor {
     /// The feature bits that every member's connection has.
     package var quorumConnectionFeatures: CephFeatures { member.quorumState.terms.features }
     package var quorumMonFeatures: MonFeatures { member.quorumState.terms.monFeatures }
-    package var quorumMinRelease: CephRelease { member.quorumState.terms.release }
     /// The connection features that a peer needs to join.
     package var requiredFeatures: CephFeatures { member.featureRequirements.connections }
 

@@ -3,6 +3,7 @@ import CephTypes
 import Consensus
 import DatabaseReader
 import Monitor
+import MonitorStepping
 import MonitorStore
 import NIOCore
 import SeededRandom

@@ -46,7 +46,9 @@ package final class KeyValueService: ServiceState, PaxosService {
         }
     }
 
-    package func read(_ proposal: StoreTransaction) throws { _ = try next(KeyValueVersion.self, in: proposal) }
+    package func read(_ proposal: StoreTransaction) throws {
+        _ = try next(KeyValueVersion.self, in: proposal)
+    }
 
     package func trimTarget() throws -> UInt64 {
         lastCommitted > KeyValueVersion.history ? lastCommitted - KeyValueVersion.history : 0

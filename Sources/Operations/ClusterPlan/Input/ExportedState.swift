@@ -3,6 +3,7 @@ import CephEncoding
 import CephPlacement
 import CephTypes
 import Monitor
+import MonitorServices
 import MonitorStore
 import NIOCore
 

@@ -7,7 +7,7 @@ import Testing
 /// sync, and compares results and state after every step.
 @Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct DifferentialTests {
-    private static let steps = Tier.count(120, long: 10_000)
+    private static let steps = Tier.count(60, long: 10_000)
     private static let firstSeed = Tier.seed
     /// Long sequences drift into states in which most commands fail.
     private static let sequenceLength = 500

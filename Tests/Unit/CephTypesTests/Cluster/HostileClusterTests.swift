@@ -8,7 +8,7 @@ import Testing
 @testable import CephCluster
 
 /// Corrupt values give an error or a value, and never a trap.
-@Suite(.tier(.ceph)) struct HostileClusterTests {
+@Suite(.tier(.slow)) struct HostileClusterTests {
     static let values: [(path: String, type: any CephRecord.Type)] = [
         ("live/monmap.6", MonMap.self), ("live/fsmap.19", FSMap.self), ("nautilus/fsmap", FSMap.self),
         ("pacific-rich/mgr/1", MgrMap.self), ("pacific-rich/health/quorum", QuorumHealth.self),

@@ -1,5 +1,6 @@
 import CephCommon
 import CephEncoding
+import CephTypes
 import Foundation
 import NIOCore
 import Testing

@@ -8,7 +8,7 @@ import TestSupport
 import Testing
 
 /// Broken and malicious maps: an error or a value, never a trap or a hang.
-@Suite(.tier(.ceph)) struct CrushHostileTests {
+@Suite(.tier(.slow)) struct CrushHostileTests {
     /// Runs the operations that a monitor applies to a map.
     private func use(_ map: CrushMap) throws {
         // Skip maps with very many devices, which are only slow.

@@ -8,7 +8,7 @@ import TestSupport
 import Testing
 
 /// Corrupt maps give an error or a value, never a trap.
-@Suite(.tier(.ceph)) struct HostileOSDMapTests {
+@Suite(.tier(.slow)) struct HostileOSDMapTests {
     private func samples() throws -> [(any CephRecord.Type, ByteBuffer)] {
         let store = MapStore.fixtures[0]
         let epochs = store.epochs

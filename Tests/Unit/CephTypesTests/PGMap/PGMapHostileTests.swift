@@ -6,7 +6,7 @@ import TestSupport
 import Testing
 
 /// Corrupt input gives an error or a value, never a trap.
-@Suite(.tier(.ceph)) struct PGMapHostileTests {
+@Suite(.tier(.slow)) struct PGMapHostileTests {
     private struct Generator: RandomNumberGenerator {
         var state: UInt64
         mutating func next() -> UInt64 {

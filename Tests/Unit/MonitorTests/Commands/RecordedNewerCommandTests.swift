@@ -63,7 +63,7 @@ import Testing
     func `commands that 16.2 lacks get the same replies as in their own releases`(_ release: CephRelease)
         throws
     {
-        let world = try OSDMapMessageTests.World(osds: 3, release: release)
+        let world = try OSDCluster(osds: 3, release: release)
         let steps = try Self.steps()
         try #require(steps.count > 300)
         for (number, step) in steps.enumerated() {

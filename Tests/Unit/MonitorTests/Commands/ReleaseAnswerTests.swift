@@ -12,7 +12,6 @@ import Testing
 /// Tests replies that Ceph's own tests receive but do not check. The expected values are those of ceph-mon
 /// 16.2.15, 18.2.7 and 20.2.4.
 @Suite struct ReleaseAnswerTests {
-    typealias World = OSDMapMessageTests.World
 
     private func said(
         _ monitor: Monitor, _ prefix: String, _ arguments: [String: CommandValue] = [:]
@@ -65,7 +64,7 @@ import Testing
     }
 
     @Test func `a crimson pool cannot change its PG count or join a tier`() throws {
-        let world = try World(osds: 3, release: .tentacle)
+        let world = try OSDCluster(osds: 3, release: .tentacle)
         world.monitor.services.osdMaps.map.allowCrimson = true
         let monitor = world.monitor
         #expect(try monitor.ask("osd pool create", ["pool": "c", "crimson": .bool(true)]).code == 0)
@@ -79,7 +78,7 @@ import Testing
     }
 
     @Test func `a primary is not chosen from OSDs that its rule uses only for other replicas`() throws {
-        let world = try World(osds: 2, release: .tentacle)
+        let world = try OSDCluster(osds: 2, release: .tentacle)
         let monitor = world.monitor
         let text = """
             device 0 osd.0
@@ -112,7 +111,7 @@ import Testing
     }
 
     @Test func `since 18 a rule that is in use is not called a ruleset`() throws {
-        let monitor = try World(osds: 2, release: .reef).monitor
+        let monitor = try OSDCluster(osds: 2, release: .reef).monitor
         #expect(try monitor.ask("osd pool create", ["pool": "p"]).code == 0)
         #expect(
             try said(monitor, "osd crush rule rm", ["name": "replicated_rule"])

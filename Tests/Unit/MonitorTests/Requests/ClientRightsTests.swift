@@ -93,4 +93,14 @@ import Testing
             #expect(answers == row[3], "mon '\(row[1])' osd '\(row[2])'")
         }
     }
+
+    @Test(arguments: ["allow r", "allow service osd x"])
+    func `A beacon from a sender without MDS capabilities is ignored`(_ caps: String) throws {
+        let cluster = try FileSystemCluster()
+        let server = try cluster.server(11, caps: caps)
+        try cluster.beacon(server, .boot)
+        #expect(
+            cluster.map.roles.isEmpty
+                && !cluster.environment.sent.contains { $0.connection == server.connection })
+    }
 }

@@ -2,11 +2,9 @@ import TestSupport
 import Testing
 
 /// `monfuzz clients` is useful only if it detects a crashed monitor.
-@Suite(.tier(.ceph)) struct FuzzProgramTests {
-    /// `tools/dev/test-module` builds only the module's tests, so the program may be missing.
-    private static let isBuilt = Program.built("monfuzz").hasPrefix("/")
+@Suite(.tier(.slow)) struct FuzzProgramTests {
 
-    @Test(.enabled(if: isBuilt, "monfuzz is not built"))
+    @Test
     func `A request that crashes the monitor is found and reported`() throws {
         let arguments = ["clients", "--seed", "5", "--count", "2", "--length", "12", "--jobs", "2"]
         let planted = try Program.run(

@@ -11,7 +11,7 @@ import Testing
 @testable import MonitorServices
 
 /// A short run of `monfuzz clients`, and regression tests from longer runs.
-@Suite(.tier(.ceph)) struct HostileClientTests {
+@Suite(.tier(.slow)) struct HostileClientTests {
     @Test(arguments: 0..<8)
     func `Hostile clients leave a monitor alive, its store clean, and others served`(_ number: Int) throws {
         let cluster = try PreparedCluster()
@@ -61,14 +61,14 @@ import Testing
     }
 
     @Test func `An OSD whose metadata lists excessive CPU ranges is shown without them`() throws {
-        let world = try OSDMapMessageTests.World(osds: 1)
+        let world = try OSDCluster(osds: 1)
         func status(_ cpus: String) throws -> String {
             var boot = MOSDBoot(
-                heartbeatBackAddresses: OSDMapMessageTests.World.addresses(0, 7200),
-                clusterAddresses: OSDMapMessageTests.World.addresses(0, 6804), bootEpoch: world.map.epoch,
+                heartbeatBackAddresses: OSDCluster.addresses(0, 7200),
+                clusterAddresses: OSDCluster.addresses(0, 6804), bootEpoch: world.map.epoch,
                 metadata: ["hostname": "h", "numa_node_cpus": cpus], features: CephFeatures.all.rawValue)
             boot.superblock.clusterFSID = world.monitor.monmap.fsid
-            boot.superblock.osdFSID = OSDMapMessageTests.World.uuid(0)
+            boot.superblock.osdFSID = OSDCluster.uuid(0)
             boot.superblock.whoami = 0
             boot.superblock.currentEpoch = world.map.epoch
             try world.tell(boot, from: world.osd(0), wait: .seconds(5))

@@ -10,10 +10,10 @@ import Testing
 
 /// An undecodable Paxos value would permanently crash all monitors, so it is rejected before it is proposed.
 @Suite struct ProposalTests {
-    private let world: OSDMapMessageTests.World
+    private let world: OSDCluster
     private var monitor: Monitor { world.monitor }
 
-    init() throws { world = try OSDMapMessageTests.World(osds: 3) }
+    init() throws { world = try OSDCluster(osds: 3) }
 
     /// Checks that the monitor is alive, and that another can start on its store.
     private func checkAlive() throws {

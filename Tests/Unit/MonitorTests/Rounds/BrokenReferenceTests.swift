@@ -1,6 +1,7 @@
 import CephEncoding
 import CephPlacement
 import MonitorStore
+import TestClusters
 import Testing
 
 @testable import CephCommands
@@ -9,12 +10,12 @@ import Testing
 
 /// A proposal that breaks a reference between the maps is refused, whichever handler made it.
 @Suite struct BrokenReferenceTests {
-    private let world: OSDMapMessageTests.World
+    private let world: OSDCluster
     private var service: OSDMapService { world.monitor.services.osdMaps }
 
     /// The pools 1 and 2 belong to a file system; 3 and 4 are free.
     init() throws {
-        world = try OSDMapMessageTests.World(osds: 2)
+        world = try OSDCluster(osds: 2)
         for command in ["a", "b", "c", "d"].map({ RoundCommands.createPool($0) }) + [
             RoundCommands.newFilesystem
         ] {

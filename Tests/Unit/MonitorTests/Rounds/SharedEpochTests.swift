@@ -2,6 +2,7 @@ import CephEncoding
 import CephMessages
 import CephPlacement
 import MonitorHarness
+import TestClusters
 import Testing
 
 @testable import CephCommands
@@ -10,12 +11,12 @@ import Testing
 
 /// Counts the epochs that bursts and streams of requests make in a cluster of four OSDs.
 @Suite struct SharedEpochTests {
-    private let world: OSDMapMessageTests.World
+    private let world: OSDCluster
     private let session: Session
 
     init() throws {
-        world = try OSDMapMessageTests.World(osds: 4)
-        session = world.session(EntityName(.client, 9), OSDMapMessageTests.World.addresses(9, 9000))
+        world = try OSDCluster(osds: 4)
+        session = world.session(EntityName(.client, 9), OSDCluster.addresses(9, 9000))
         try #require(try world.monitor.ask(json: RoundCommands.createPool("a")).code == 0)
         try world.environment.advance(by: .seconds(60))
         world.environment.sent = []

@@ -11,7 +11,7 @@ import Testing
 /// A monitor that has taken the place of the last ceph-mon.
 @Suite struct TakeoverTests {
     private func versions(_ monitor: Monitor) -> [String] {
-        Array(DaemonInventory(context: monitor).daemonsByVersion().keys)
+        Array(monitor.services.daemonsByVersion().keys)
     }
 
     @Test(arguments: ["18.2.4", "18.2.11"])

@@ -1,4 +1,5 @@
 import MonitorHarness
+import MonitorStepping
 import Testing
 
 @testable import CephCommands

@@ -3,6 +3,7 @@ import CephEncoding
 import CephMessages
 import Consensus
 import MonitorHarness
+import MonitorStepping
 import Testing
 
 @testable import CephCommands

@@ -1,3 +1,10 @@
+import Monitor
 import MonitorHarness
+import MonitorStepping
+import TestClusters
 
 typealias TestEnvironment = SteppedEnvironment
+typealias OSDCluster = BootedOSDs<Monitor>
+typealias FileSystemCluster = FileSystemDaemons<Monitor>
+typealias RecordedAnswers = RecordedCommands<Monitor>
+typealias OSDMapCluster = RecordedOSDMaps<Monitor>

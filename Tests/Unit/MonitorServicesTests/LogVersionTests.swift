@@ -1,0 +1,27 @@
+import CephCluster
+import CephEncoding
+import Testing
+
+@testable import CephCommands
+@testable import MonitorServices
+
+/// The versions of the cluster log.
+@Suite struct LogVersionTests {
+    @Test(arguments: [CephRelease.pacific, .tentacle])
+    func `lines are found by the version that added them`(_ release: CephRelease) throws {
+        let (monitor, environment) = try StubMonitor.newCluster(release: release)
+        let log = monitor.services.log
+        func write(_ text: String) throws {
+            _ = try monitor.ask("log", ["logtext": .strings([text])])
+            try environment.advance(by: .seconds(5))
+        }
+        try write("first")
+        let version = log.lastCommitted
+        try write("second")
+        let written = { (line: LogEntry) in ["first", "second"].contains(line.message) }
+        #expect(try log.lines(after: 0).filter(written).map(\.message) == ["first", "second"])
+        #expect(try log.lines(after: version).filter(written).map(\.message) == ["second"])
+        #expect(try log.lines(after: log.lastCommitted).isEmpty)
+        #expect(try log.lines(after: .max).isEmpty)
+    }
+}
