@@ -93,7 +93,6 @@ extension QuorumMember {
         switch message {
         case .confirm(let round) where isOfQuorum:
             peers.heard(from: sender)
-
             paxos.reads.confirm(round, for: sender)
         case .confirmed(let round) where isOfQuorum:
             peers.heard(from: sender)
@@ -112,6 +111,9 @@ extension QuorumMember {
             if paxos.leasePromise.release(monmap.ranks[sender], lastQuorum: epoch) {
                 peers.continueWithout(sender, .resigned)
             }
+        case .rebuilding:
+            peers.giveUp(on: sender, .resigned)
+            elector.decide()
         case .catchingUp: paxos.slowDownForSync()
         }
     }

@@ -55,11 +55,9 @@ extension Simulation {
         let settling = plan.comparesAvailability ? SimulationPlan.settlingTime : 0
         if plan.comparesAvailability { availability.measureOutages() }
         run(seconds: settling)
-        let (settled, processes) = (checker.electionCount, hosts.map(\.process?.serial))
+        let settled = checker.electionCount
         run(seconds: Double(plan.span) / 1e9 - settling)
-        // A monitor that starts, as after a late self-repair, needs one election with any timeouts.
-        let started = zip(hosts, processes).count { $0.process != nil && $0.process?.serial != $1 }
-        return checker.electionCount - settled - started
+        return checker.electionCount - settled
     }
 
     /// Reports a long outage or continuing elections, unless the same faults cause them with Ceph's leases and timeouts too, and
@@ -86,7 +84,7 @@ extension Simulation {
         if let violation = reference.violation {
             return checker.report(violation.invariant, "in the reference run: \(violation.text)")
         }
-        if lateElections > Self.steadyElections, referenceElections <= 0,
+        if lateElections > Self.steadyElections, referenceElections == 0,
             reference.availability.outages["writes"] ?? 0 <= limit
         {
             checker.report(

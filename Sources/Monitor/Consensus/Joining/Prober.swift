@@ -200,7 +200,6 @@ package final class Prober: MemberComponent {
         // A stalled write keeps this monitor in a quorum that has long ended.
         case .probe where member.slowDisk.isAway && member.isInQuorum: break
         case .probe:
-
             if let rank = member.rank(of: session) { member.peers.heardProbe(from: rank) }
             initialMembers.learn(from: message, at: session.addresses)
             answerProbe(message, session)

@@ -66,6 +66,8 @@ final class StoreResync {
             return member.sync.start(from: session.addresses, full: true)
         }
         guard let sender = member.rank(of: session), hasSameMembers(reply) else { return }
+        // The probe has shown that this monitor runs, and elections would wait for its vote.
+        member.send(.rebuilding, to: sender)
         repliers.insert(sender)
         if repliers.count >= member.monmap.majority { unanswered = .zero }
         // The leader would otherwise wait for this monitor's acceptance until its timeouts expire.

@@ -22,6 +22,7 @@ enum PeerCodec {
             case .confirm(let round): (11, Double(round))
             case .confirmed(let round): (12, Double(round))
             case .confirmedByMajority(let round): (13, Double(round))
+            case .rebuilding: (14, 0)
             }
         return MTimeCheck2(op: .ping, epoch: 0, round: UInt64(epoch), latencies: [kind: argument])
     }
@@ -46,6 +47,7 @@ enum PeerCodec {
             case 11: UInt64(exactly: argument).map { .confirm(round: $0) }
             case 12: UInt64(exactly: argument).map { .confirmed(round: $0) }
             case 13: UInt64(exactly: argument).map { .confirmedByMajority(round: $0) }
+            case 14: .rebuilding
             default: nil
             }
         return message.map { ($0, UInt32(clamping: check.round)) }

@@ -19,6 +19,8 @@ enum PeerMessage: Equatable {
     case resigned
     /// The sender's store sync cannot keep up with the commits.
     case catchingUp
+    /// The sender has no store, and will not vote until it has copied one.
+    case rebuilding
 }
 
 /// How a quorum keeps reads current and detects failures. A quorum uses the lowest mode that one of its members offers.
