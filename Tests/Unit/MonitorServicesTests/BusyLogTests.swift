@@ -19,4 +19,17 @@ import Testing
         try write(1)
         #expect(log.lastCommitted == version + 1 && log.pending.isEmpty)
     }
+
+    @Test func `a line that is written during the log's own commit is kept`() throws {
+        let (monitor, environment) = try StubMonitor.newCluster()
+        try environment.advance(by: .seconds(6))
+        environment.holdsWrites = true
+        monitor.clusterLog(.info, "first")
+        monitor.services.log.proposeNow()
+        try #require(monitor.services.log.isProposing)
+        monitor.clusterLog(.info, "second")
+        environment.holdsWrites = false
+        try environment.advance(by: .seconds(3))
+        #expect(environment.clusterLog.map(\.message).contains(["first", "second"]))
+    }
 }

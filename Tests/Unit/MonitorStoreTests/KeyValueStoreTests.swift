@@ -27,6 +27,33 @@ import Testing
         return names
     }
 
+    @Test func `A cursor stays at the end`() throws {
+        try withAllBackends { store in
+            let cursor = try store.makeCursor()
+            try cursor.seekToFirst()
+            try cursor.next()
+            #expect(!cursor.isValid)
+        }
+    }
+
+    @Test func `A corrupt kv_backend does not hide a database of a known engine`() throws {
+        let directory = try TemporaryDirectory()
+        let path = try directory.copy(of: "\(Fixtures.directory)/stores/small", as: "mon")
+        let engine = try MonitorDirectory(path: path).engine
+        try "ro#ksdb\n".write(toFile: "\(path)/kv_backend", atomically: false, encoding: .utf8)
+        #expect(try MonitorDirectory(path: path).engine == engine)
+    }
+
+    @Test func `The fast compaction leaves a store with Bloom filters to LevelDB`() throws {
+        let directory = try TemporaryDirectory()
+        let path = "\(directory.path)/store.db"
+        try StoreEngine.leveldb.build(path).finish()
+        var options = LevelDBOptions()
+        options.bloomSize = 10
+        #expect(try !LevelDBStore.compactClosed(path: path, options: options))
+        #expect(try LevelDBStore.compactClosed(path: path))
+    }
+
     @Test func `Keys are found, in order, until they are erased`() throws {
         try withAllBackends { store in
             var transaction = StoreTransaction()

@@ -154,4 +154,11 @@ import Testing
             try ask("osd tier add-cache", ["pool": "r", "tierpool": "snap", "size": .int(0)]).hasPrefix("0 "))
         #expect(map.pools[tier]?.flags.contains(.poolSnaps) == false)
     }
+
+    @Test func `pgp_num cannot exceed pg_num`() throws {
+        let monitor = try OSDCluster(osds: 1).monitor
+        _ = try monitor.ask("osd pool create", ["pool": "p", "pg_num": .int(4)])
+        let reply = try monitor.ask("osd pool set", ["pool": "p", "var": "pgp_num_actual", "val": "5"])
+        #expect(reply.status == "specified pgp_num 5 > pg_num 4")
+    }
 }

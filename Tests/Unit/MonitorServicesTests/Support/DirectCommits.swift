@@ -12,13 +12,14 @@ final class DirectCommits: ProposalChannel {
     private var waiting = Waiters()
     private(set) var state = Paxos.State.active
     private(set) var lastCommitted: UInt64 = 0
+    var hasLease = true
     var onCommit: (StoreTransaction) -> Void = { _ in }
 
     init(_ environment: SteppedEnvironment, _ scheduler: StubScheduler) {
         (self.environment, self.scheduler) = (environment, scheduler)
     }
 
-    func isReadable(_ version: UInt64) -> Bool { true }
+    func isReadable(_ version: UInt64) -> Bool { hasLease }
     func waitForActive(_ action: @escaping Waiters.Action) { waiting.add(action) }
     func waitForReadable(_ action: @escaping Waiters.Action) { waiting.add(action) }
 

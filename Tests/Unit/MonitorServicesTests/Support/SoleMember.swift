@@ -17,7 +17,7 @@ final class SoleMember: MonitorSettings, QuorumView {
     let rank = 0
     let leader = 0
     let members: Set = [0]
-    let epoch: UInt32 = 2
+    var epoch: UInt32 = 2
     let since: Duration
     var inOrder: [Session] = []
 

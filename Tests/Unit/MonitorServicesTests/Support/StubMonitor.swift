@@ -13,9 +13,9 @@ import Testing
 /// Runs all services without consensus, access checks or forwarding.
 final class StubMonitor: SteppedMonitor {
     let steppedEnvironment: SteppedEnvironment
-    private let member: SoleMember
+    let member: SoleMember
     private let scheduler: StubScheduler
-    private let commits: DirectCommits
+    let commits: DirectCommits
     private var logSequence: UInt64 = 0
     private lazy var requests = StubRequests(services, scheduler, steppedEnvironment)
     private(set) lazy var services: ServiceSet = ServiceSet(

@@ -1,0 +1,50 @@
+import CephCommands
+import NIOCore
+import Testing
+
+@testable import MonitorServices
+
+@Suite struct OSDRecordTests {
+    @Test func `a new OSD does not replace a key that is about to be committed`() throws {
+        let cluster = try OSDCluster(osds: 0)
+        let (monitor, session) = (cluster.monitor, cluster.osd(0))
+        let secret = ByteBuffer(string: #"{"cephx_secret": "AQD8hAFrSx3pOhAAS0fXSdbCvbx+r+dCE2FnYA=="}"#)
+        var codes: [Int32] = []
+        monitor.turn {
+            monitor.execute(CommandArguments(prefix: "auth add", ["entity": "osd.0"]), session: session) {
+                codes.append($0.code)
+            }
+            let new = CommandArguments(prefix: "osd new", ["uuid": .string("\(OSDCluster.uuid(0))")])
+            monitor.execute(new, input: secret, session: session) { codes.append($0.code) }
+        }
+        try cluster.environment.advance(by: .seconds(5))
+        #expect(codes == [0, -17] && !cluster.map.exists(0))
+    }
+
+    @Test func `the report has metadata only for OSDs that exist`() throws {
+        let cluster = try OSDCluster(osds: 1)
+        try #require(try cluster.monitor.ask("osd setmaxosd", ["newmax": .int(3)]).code == 0)
+        let text = cluster.monitor.services.osdMaps.reportParts().writer(
+            named: "report", ReplyFormat(style: .json, level: .pacific))().cephText
+        let list = try #require(text.firstMatch(of: /"osd_metadata":\[(.*?)\]/)).1
+        #expect(list.ranges(of: #""id":"#).count == 1)
+    }
+
+    /// Without a lease, the reporter's cancellation may still be waiting.
+    @Test func `failure reports are repeated after an election only when the map is readable`() throws {
+        let cluster = try OSDCluster(osds: 3)
+        let monitor = cluster.monitor
+        func reports() throws -> Int {
+            try cluster.environment.advance(by: .seconds(2))
+            return cluster.environment.clusterLog.count { $0.message.contains("reported failed") }
+        }
+        try cluster.tell(cluster.failure(of: 2, for: 1, .failed), from: cluster.osd(0))
+        (monitor.member.epoch, monitor.commits.hasLease) = (4, false)
+        monitor.services.osdMaps.failures.resubmitReports()
+        try cluster.tell(cluster.failure(of: 2, for: 1, []), from: cluster.osd(0), wait: .zero)
+        monitor.commits.hasLease = true
+        monitor.clusterLog(.info, "readable again")
+        #expect(try reports() == 1)
+    }
+
+}
