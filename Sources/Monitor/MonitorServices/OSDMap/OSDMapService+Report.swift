@@ -44,8 +44,10 @@ extension OSDMapService {
         }
     }
 
-    /// - Parameter onlyUp: counts only the OSDs that are up, not all that exist and aren't destroyed.
-    /// - Parameter field: a field to read instead of the versions and the host.
+    /// The metadata of the OSDs.
+    /// - Parameters:
+    ///   - onlyUp: counts only the OSDs that are up, not all that exist and aren't destroyed.
+    ///   - field: a field to read instead of the versions and the host.
     package func census(onlyUp: Bool, field: String? = nil) throws -> DaemonCensus {
         let known = try metadataStore.fields(field.map { [$0] } ?? OSDMetadataStore.summaryFields)
         return DaemonCensus(
