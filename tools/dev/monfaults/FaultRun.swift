@@ -20,11 +20,16 @@ struct FaultRun {
     private let seed: UInt64
     private let limits: RunLimits
 
-    /// Short PG logs make returning OSDs backfill, and few kept epochs make the monitors trim.
-    private static let options = """
+    /// Short PG logs make returning OSDs backfill. Only even seeds have them: Ceph does not search a backfill target for an
+    /// unfound object, so an unacknowledged write on a stopped primary can block its PG.
+    private static let shortLogs = """
         osd_min_pg_log_entries = 10
         osd_max_pg_log_entries = 20
         osd_pg_log_trim_min = 2
+        """
+
+    /// Few kept epochs make the monitors trim.
+    private static let options = """
         osd_beacon_report_interval = 5
         osd_max_scrubs = 10
         osd_scrub_load_threshold = 10000
@@ -59,7 +64,8 @@ struct FaultRun {
     func run(count: Int) throws {
         logEvent("monitors running ceph-mon: \(originals.sorted()), OSDs per host: \(hosts)")
         let cluster = try DataCluster(
-            ["a", "b", "c"], originals: originals, root: root, hosts: hosts, options: Self.options)
+            ["a", "b", "c"], originals: originals, root: root, hosts: hosts,
+            options: Self.options + (seed.isMultiple(of: 2) ? "\n" + Self.shortLogs : ""))
         try cluster.clients.run(
             "osd set-require-min-compat-client", ["version": "luminous", "yes_i_really_mean_it": true])
         try cluster.createCopies(PlacementChanges.burstPool, size: 2, minSize: 1)
