@@ -69,7 +69,7 @@ struct AccessMatrixTests {
             var (changed, changedAtCeph): ([String: String], Set<String>) = ([:], [])
             for isV1 in [false, true] where isV1 || sender.identity.keyring != nil {
                 for (index, message) in Self.messages.enumerated() {
-                    guard Tier.current == .all || (index + number) % 16 == 0 else { continue }
+                    guard Tier.current == .all || (index + number) % 13 == 0 else { continue }
                     let (ours, theirs) = try await matrix.compare(message, sender.identity, isV1: isV1)
                     let what = "\(message) of \(sender.description) over msgr v\(isV1 ? 1 : 2)"
                     let more = ours.subtracting(theirs)

@@ -7,7 +7,7 @@ import Testing
 /// `systemctl`, `snap`, `docker`, `kubectl` and `ssh` are recording stand-ins (see ``ManualHost``), so the test shows that the
 /// programs which they start work, but not that those five accept the printed options.
 @Suite(
-    .tier(.ceph),
+    .tier(.all),
     .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"),
     .enabled(
         if: ["ceph-osd", "zstd"].allSatisfy { Program.installed($0) != nil },

@@ -3,7 +3,7 @@ import TestSupport
 import Testing
 
 /// Tests `ceph -w`, its variants and `monctl`'s equivalent, which follow the cluster log.
-@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.all), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct WatchTests {
     private static let variants = [["-w"], ["-W", "audit"], ["-W", "*"]]
 

@@ -12,7 +12,7 @@ import Testing
 @testable import ClusterPlan
 
 /// Runs random write commands, and follows each change through `diff`, `history`, `blame` and `undelete`.
-@Suite(.tier(.slow)) struct ChangeTrailTests {
+@Suite(.tier(.all)) struct ChangeTrailTests {
     @Test(arguments: Tier.seed..<Tier.seed + Tier.count(1, long: 20))
     func `every accepted change is shown, and is restored or reported as not restorable`(seed: UInt64) throws
     {

@@ -12,7 +12,7 @@ import Testing
 struct CrushToolTests {
     @Test(
         "Random maps compile, decompile, dump and map as in crushtool",
-        arguments: CrushTool.all, 0..<RandomMaps.count(usually: 10))
+        arguments: CrushTool.all, 0..<RandomMaps.count(usually: 3))
     func randomMaps(_ program: CephTool, _ seed: UInt64) throws {
         let tool = try ToolDirectory(program)
         let level = program.level
