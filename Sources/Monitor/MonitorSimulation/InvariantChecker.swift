@@ -18,6 +18,7 @@ package enum Invariant: String, Sendable {
     case onceOnly = "a request is executed at most once"
     case equalStores = "stores are equal after all faults end"
     case progress = "writes resume after all faults end"
+    case electionsEnd = "every election has a timeout"
     case readsServed = "every quorum member answers reads"
     case neverWorse = "failover and self-repair cause no outage"
     case steadyQuorum = "a steady fault leads to a steady quorum"
@@ -213,7 +214,14 @@ final class InvariantChecker {
 
     func checkState(at process: SimulatedProcess) {
         let monitor: Monitor = process.monitor
+        let elector = monitor.member.elector
+        if monitor.state == .electing, elector.isParticipating, !elector.willTimeOut,
+            !monitor.member.isLeavingQuorum
+        {
+            report(.electionsEnd, "mon.\(process.host.name) has none in epoch \(monitor.electionEpoch)")
+        }
         guard monitor.state == .leader else { return }
+
         checkRelease(of: monitor)
         if monitor.paxos.isActive || monitor.quorum.count == 1 && monitor.paxos.isReadable() {
             checkLeadersStore(of: process.host, holds: monitor.paxos.lastCommitted)

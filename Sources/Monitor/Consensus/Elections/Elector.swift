@@ -25,7 +25,7 @@ package final class Elector {
     var epoch: UInt32 = 0
     private(set) lazy var durableEpoch = DurableEpoch(member: member)
     /// Whether this monitor takes part in elections (`quorum enter`, `quorum exit`).
-    var isParticipating = true
+    package internal(set) var isParticipating = true
     /// Whether this monitor is a candidate in the current epoch.
     private(set) var isCandidate = false
     /// How many proposals of each other candidate this monitor has answered with its own.
@@ -106,6 +106,9 @@ package final class Elector {
         waitTimer.cancel()
         outbox = []
         member.joinElection()
+        // Even a monitor that neither proposes nor votes in this epoch must not wait forever for its end.
+        if epoch % 2 == 1, !expireTimer.isRunning { startTimeout() }
+
     }
 
     func persist() {
@@ -201,11 +204,20 @@ package final class Elector {
         cancelTimers()
         guard durableEpoch.value >= epoch else { return }
         proposed = environment.monotonicTime
+        startTimeout()
+        decide()
+    }
+
+    private func startTimeout() {
         // A voter waits one second longer, so that the candidate's timer fires first.
         expireTimer.start(after: member.tunables.electionTimeout + .seconds(isCandidate ? 0 : 1)) { [self] in
             electionTimedOut()
         }
-        decide()
+    }
+
+    /// Whether the election ends even if no further message arrives. The simulator checks this after every input.
+    package var willTimeOut: Bool {
+        expireTimer.isRunning || durableEpoch.value < epoch && (isCandidate || favorite != nil)
     }
 
     private func electionTimedOut() {
@@ -253,9 +265,9 @@ package final class Elector {
         guard let map = try? CephDecoder.decode(MonMap.self, from: message.monMap, named: "monmap"),
             map.epoch > member.monmap.epoch
         else { return true }
+        guard map.fsid == member.monmap.fsid else { return false }
         environment.log(0, .mon, "a peer has newer monmap epoch \(map.epoch), bootstrapping with it")
         cancelTimers()
-        guard map.fsid == member.monmap.fsid else { return false }
         member.replaceMap(map)
         member.bootstrap()
         return false

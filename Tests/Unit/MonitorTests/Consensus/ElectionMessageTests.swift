@@ -42,6 +42,26 @@ import Testing
         #expect(try pinged() == [0, 1, 2])
     }
 
+    /// After a change of the disallowed leaders, ceph-mon proposes in two epochs at once.
+    @Test(arguments: ["disallow", "connectivity"], [false, true])
+    func `an election times out even if a monitor hears of no candidate that may lead`(
+        strategy: String, isWritingEpoch: Bool
+    ) throws {
+        try quorum.run("mon set election_strategy", ["strategy": .string(strategy)])
+        for name in ["a", "c"] { try quorum.run("mon add disallowed_leader", ["name": .string(name)]) }
+        let monitor = quorum.monitors[0]
+        var proposal = quorum.monitors[2].member.elector.message(.propose)
+        proposal.epoch += 3
+        quorum.isolated = 0
+        if isWritingEpoch { monitor.turn { monitor.member.startElection() } }
+        monitor.receive(MessageEnvelope(proposal), on: ConnectionID(2))
+        try quorum.advance(seconds: 4)
+        try #require(monitor.state == .electing && quorum.monitors[1].quorum == [1, 2])
+        quorum.isolated = nil
+        try quorum.advance(seconds: 4)
+        #expect(monitor.quorum == [0, 1, 2])
+    }
+
     @Test func `the scores forget a removed monitor of the highest rank`() throws {
         try #require(quorum.monitors[0].member.elector.tracker.reports.count == 3)
         try quorum.run("mon rm", ["name": "c"])
