@@ -85,11 +85,21 @@ struct ReplacementStory {
             try requireNoHarm()
             print("\(setup) at \(Int(Date().timeIntervalSince(began))) s: \(title); mon.\(leader) leads")
         } catch {
-            let states = monitors.names.map { "mon.\($0): \(monitors.status($0)?["state"] ?? "no reply")" }
+            let states = monitors.names.map(electionState)
             throw Failure(
-                description: (["cannot \(title): \(error)", "\(states)"] + cluster.exits).joined(
+                description: (["cannot \(title): \(error)"] + states + cluster.exits).joined(
                     separator: "\n"))
         }
+    }
+
+    /// A monitor's state and its last steps in an election, in one line, because the logs do not outlive a CI run.
+    private func electionState(of name: String) -> String {
+        let status = monitors.status(name) ?? [:]
+        let steps = monitors.logReader(name).lines(with: " election").suffix(6).map {
+            "\($0.dropFirst(14).prefix(9)) \($0.suffix(50))"
+        }
+        return
+            "mon.\(name): \(status["state"] ?? "no reply") in epoch \(status["election_epoch"] ?? "?"), after \(steps)"
     }
 
     private func requireNoHarm() throws {
