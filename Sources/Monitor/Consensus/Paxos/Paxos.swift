@@ -29,6 +29,10 @@ package final class Paxos {
         case writingPrevious = "writing-previous"
         case refresh
         case shutdown
+
+        package var isUpdating: Bool { self == .updating || self == .updatingPrevious }
+        package var isWriting: Bool { self == .writing || self == .writingPrevious }
+
     }
 
     package static let prefix = "paxos"
@@ -140,8 +144,8 @@ package final class Paxos {
     // MARK: State
 
     package var isActive: Bool { state == .active }
-    package var isUpdating: Bool { state == .updating || state == .updatingPrevious }
-    package var isWriting: Bool { state == .writing || state == .writingPrevious }
+    package var isUpdating: Bool { state.isUpdating }
+    package var isWriting: Bool { state.isWriting }
 
     /// Whether this monitor has every value that an earlier quorum may have committed, or has accepted the last of them.
     var hasRecovered: Bool {

@@ -47,10 +47,8 @@ open class ServiceState {
 
     /// Whether Paxos is running and this service has no proposal in progress.
     package var isActive: Bool {
-        switch paxos.state {
-        case .active, .updating, .updatingPrevious, .writing, .writingPrevious: !isProposing
-        default: false
-        }
+        let state = paxos.state
+        return (state == .active || state.isUpdating || state.isWriting) && !isProposing
     }
 
     func cancelProposalTimer() {
