@@ -54,7 +54,7 @@ struct MessageDispatcher: MonitorComponent {
         if let message = body.as(MRoute.self) { return monitor.forwarder.receiveRoute(message, request) }
         if let peer = request.session.monitorPeer, monitor.member.receive(body, from: peer) { return }
         switch request.message.body {
-        // The acknowledgement is not needed: a monitor sends its log entries only once.
+        // The acknowledgement is not needed: a monitor finds its log lines in the commit.
         case is MLogAck: break
         case let message as MCommand: TellDispatcher(monitor: monitor).receive(message, request)
         case let message as MAuth:

@@ -15,9 +15,11 @@ final class RequestGate: MonitorComponent {
 
     init(monitor: Monitor) { self.monitor = monitor }
 
-    /// Whether a request was forwarded in an earlier election epoch. The peon resends such requests itself.
+    /// Whether a peon sent a forwarded request, or its own log lines, in an earlier election epoch. It resends both itself.
     func isStale(_ request: Request) -> Bool {
-        request.session.proxy != nil && request.epoch != monitor.electionEpoch
+        guard request.epoch != monitor.electionEpoch else { return false }
+        return request.session.proxy != nil
+            || request.session.monitorPeer != nil && request.message.body is MLog
     }
 
     func wakeQuorumWaiters(_ reason: WakeReason) {

@@ -15,8 +15,7 @@ package final class LogService: ServiceState, PaxosService {
     /// The lines of the next version by time, equal times in order of arrival.
     var pending: [LogEntry] = []
     private var pendingKeys: Set<LogEntryKey> = []
-    /// This monitor's own lines that wait for a quorum.
-    private var unsent: [LogEntry] = []
+    private var ownLines = OwnLogLines()
     /// The timer that sends unsent lines which are waiting to be batched.
     private var unsentTimer: TimerID?
     private var isSendingDue = false
@@ -46,18 +45,26 @@ package final class LogService: ServiceState, PaxosService {
                 throw MonitorStartError("logm/full_\(latest), the latest summary, is not in the store")
             }
             summary = try CephDecoder.decode(LogSummary.self, from: value, named: "logm/full_\(latest)")
+
         }
-        while summary.version < lastCommitted {
-            let next = summary.version + 1
-            guard let value = try value(next) else {
-                throw MonitorStartError("logm/\(next) is not in the store")
-            }
-            let version = try CephDecoder.decode(LogVersion.self, from: value, named: "logm/\(next)")
-            // When a store has just been opened, its lines are in the files already.
-            if let writtenTo, next > writtenTo { context.emit(.writeLogFile(version.entries)) }
-            summary.apply(version, keeping: maxSummary)
-        }
+        // The summary may cover versions that this monitor has missed, and that its log files still lack.
+        let known = min(summary.version, max(writtenTo ?? .max, max(firstCommitted, 1) - 1), lastCommitted)
+        for previous in known..<lastCommitted { try readVersion(previous + 1) }
         writtenTo = lastCommitted
+    }
+
+    private func readVersion(_ number: UInt64) throws {
+        let isInSummary = number <= summary.version
+        guard let value = try value(number) else {
+            guard isInSummary else { throw MonitorStartError("logm/\(number) is not in the store") }
+            return environment.log(
+                0, .mon, "logm/\(number) is not in the store, so the log files lack its lines")
+        }
+        let version = try CephDecoder.decode(LogVersion.self, from: value, named: "logm/\(number)")
+        // When a store has just been opened, its lines are in the files already.
+        if let writtenTo, number > writtenTo { context.emit(.writeLogFile(version.entries)) }
+        if !isInSummary { summary.apply(version, keeping: maxSummary) }
+        ownLines.remove(committed: version.entries)
     }
 
     private var maxSummary: Int { context.options.int(.mon_log_max_summary) }
@@ -156,9 +163,7 @@ package final class LogService: ServiceState, PaxosService {
     /// Adds this monitor's own lines to the next version, or sends them to the leader.
     /// - Parameter canWait: whether the lines may wait to be batched with others, for a tick at most.
     package func append(_ entries: [LogEntry], canWait: Bool = false) {
-        unsent.append(contentsOf: entries)
-        // A monitor without a quorum cannot keep its lines for ever, so it drops the oldest.
-        if unsent.count > 10_000 { unsent.removeFirst(unsent.count - 10_000) }
+        ownLines.append(entries)
         guard canWait else { return sendAtEndOfTurn() }
         guard unsentTimer == nil else { return }
         unsentTimer = context.scheduler.schedule(after: context.tunables.tickInterval) { [self] in
@@ -177,21 +182,19 @@ package final class LogService: ServiceState, PaxosService {
     }
 
     private func sendOwnLines() {
-        guard !unsent.isEmpty, isReadable() || paxos.state == .writing || paxos.state == .writingPrevious
-        else { return }
+        guard ownLines.hasUnsent, isReadable() || paxos.state.isWriting else { return }
         if context.quorum.isLeader {
             guard isWriteable else { return }
-            for entry in unsent { add(entry) }
-            unsent = []
+            for entry in ownLines.takeUnsent() { add(entry) }
             proposeWhenDue()
         } else if context.quorum.isPeon {
-            let entries = unsent
-            unsent = []
-            context.emit(.sendToLeader(MLog(fsid: context.monmap.fsid, entries: entries)))
+            context.emit(.sendToLeader(MLog(fsid: context.monmap.fsid, entries: ownLines.takeUnsent())))
         }
     }
 
     package func onActive() { sendOwnLines() }
+
+    package func onRestart() { ownLines.resendAll() }
 
     // MARK: Messages
 

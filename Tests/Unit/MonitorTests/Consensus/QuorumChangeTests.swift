@@ -31,6 +31,30 @@ import Testing
         #expect(active.prefix(3) == [7, 7, 7] && active.last == 0)
     }
 
+    /// The log's summary recognizes only the last 50 lines as duplicates.
+    @Test(arguments: [nil, 0, 1], [MMonPaxos.Op.begin, .accept, .commit])
+    func `the monitors' own log lines are committed once, wherever an election interrupts them`(
+        absent: Int?, lost: MMonPaxos.Op
+    ) throws {
+        let quorum = try SteppedQuorum(settings: [:])
+        let lines = quorum.monitors.map { monitor in (0..<70).map { "line of \(monitor.name): \($0)" } }
+        quorum.loses = { ($0 as? MMonPaxos)?.op == lost }
+        for (monitor, lines) in zip(quorum.monitors, lines) {
+            monitor.turn { for line in lines { monitor.clusterLog(.info, line) } }
+        }
+        try quorum.advance(seconds: 1)
+        (quorum.isolated, quorum.loses) = (absent, { _ in false })
+        for _ in 0..<2 {
+            quorum.monitors[2].turn { quorum.monitors[2].member.startElection() }
+            try quorum.advance(seconds: 8)
+            quorum.isolated = nil
+        }
+        for environment in quorum.environments {
+            let logged = environment.clusterLog.map(\.message).filter { $0.hasPrefix("line of ") }
+            #expect(logged.count == 210 && Set(logged) == Set(lines.joined()))
+        }
+    }
+
     @Test func `a returning leader does not miss the beacons that another leader has received`() throws {
         let quorum = try SteppedQuorum(settings: [:])
         let beacon = startManager(in: quorum)
