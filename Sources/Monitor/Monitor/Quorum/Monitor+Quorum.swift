@@ -18,7 +18,7 @@ extension Monitor {
 
     /// The ranks of the quorum's members; empty outside a quorum.
     package var quorum: Set<Int> { recordedQuorum?.members ?? member.quorum }
-    package var quorumNames: [String] { member.quorumNames }
+    package var quorumNames: [String] { quorum.sorted().compactMap(monmap.name(ofRank:)) }
     /// The leader's rank; -1 outside a quorum.
     package var leader: Int { recordedQuorum?.leader ?? member.leader }
     package var electionEpoch: UInt32 { member.electionEpoch }

@@ -144,6 +144,7 @@ import Testing
         let offline = try Monitor.offline(
             store: quorum.environments[1].store, name: nil, now: quorum.environments[1].now)
         #expect(offline.quorum == quorum.monitors[1].quorum && offline.leader == quorum.monitors[1].leader)
+        #expect(offline.quorumNames == quorum.monitors[1].quorumNames)
         #expect(
             try ask("mon stat", asJSON: false, of: offline)?.hasSuffix(
                 quorum.monitors[1].quorumNames.joined(separator: ",") + "\n") == true)
