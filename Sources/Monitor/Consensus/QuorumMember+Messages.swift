@@ -107,6 +107,8 @@ extension QuorumMember {
         case .covered(let time): slowDisk.noteCovered(leaderSyncTime: time)
         case .permitRequest(let reason, let sent): permits.handleRequest(reason, sent: sent, from: sender)
         case .permit(let sent): permits.handlePermit(requestSent: sent, epoch: epoch)
+        case .ping: if isOfQuorum { send(.pong, to: sender) }
+        case .pong: if isOfQuorum { permits.handlePong(from: sender) }
         case .resigned:
             if paxos.leasePromise.release(monmap.ranks[sender], lastQuorum: epoch) {
                 peers.continueWithout(sender, .resigned)

@@ -75,6 +75,28 @@ import Testing
         #expect([2, 3].map { network[$0].member.isUnfitForClients } == [false, true])
     }
 
+    @Test(arguments: [StoreChange.partlyUnreadable, .diverged], [[:], ["mon_short_lease": "0"]])
+    func `the leader's repair waits until its peons reach each other`(
+        change: StoreChange, options: [String: String]
+    ) throws {
+        let network = try TestNetwork(options: options)
+        network.cut = (from: 1, to: 2)
+        network[0].member.repair.plan(change)
+        network.run(0.1)
+        #expect(network[0].storeChange == nil)
+        network.cut = nil
+        network[0].member.repair.tick()
+        network.run(0.1)
+        #expect(network[0].storeChange == change)
+    }
+
+    @Test func `a leader that waits for a successor does not block the permit of a peon`() throws {
+        let network = try TestNetwork()
+        network.cut = (from: 1, to: 2)
+        network[0].member.repair.plan(.partlyUnreadable)
+        #expect(holders(among: [2], of: network) == [2])
+    }
+
     @Test func `one slow round on an idle cluster postpones a repair only for a minute`() throws {
         let network = try TestNetwork()
         func attempt(after seconds: Double) -> StoreChange? {

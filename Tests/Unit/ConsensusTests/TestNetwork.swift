@@ -15,6 +15,8 @@ final class TestNetwork {
     private(set) var time = Duration.seconds(100)
     /// Messages from and to these ranks are lost.
     var isolated: Set<Int> = []
+    /// Messages are lost in this direction only.
+    var cut: (from: Int, to: Int)?
     var sites: [Set<Int>] = []
     /// Connections to these ranks are refused.
     var rejected: Set<Int> = []
@@ -82,7 +84,9 @@ final class TestNetwork {
     func cancel(_ timer: TimerID) { events.removeAll { $0.id == timer.rawValue } }
 
     func send(_ body: any CephMessage, from sender: Int, to rank: Int) {
-        guard isolated.isDisjoint(with: [sender, rank]) else { return }
+        guard isolated.isDisjoint(with: [sender, rank]), cut?.from != sender || cut?.to != rank else {
+            return
+        }
         let member = members[rank].member
         let peer = MonitorPeer(
             connection: ConnectionID(UInt64(sender)), number: sender,

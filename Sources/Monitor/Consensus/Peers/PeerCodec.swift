@@ -23,6 +23,8 @@ enum PeerCodec {
             case .confirmed(let round): (12, Double(round))
             case .confirmedByMajority(let round): (13, Double(round))
             case .rebuilding: (14, 0)
+            case .ping: (15, 0)
+            case .pong: (16, 0)
             }
         return MTimeCheck2(op: .ping, epoch: 0, round: UInt64(epoch), latencies: [kind: argument])
     }
@@ -48,6 +50,8 @@ enum PeerCodec {
             case 12: UInt64(exactly: argument).map { .confirmed(round: $0) }
             case 13: UInt64(exactly: argument).map { .confirmedByMajority(round: $0) }
             case 14: .rebuilding
+            case 15: .ping
+            case 16: .pong
             default: nil
             }
         return message.map { ($0, UInt32(clamping: check.round)) }

@@ -12,9 +12,12 @@ enum PeerMessage: Equatable {
     case away(syncTime: Duration)
     /// The leader's reply to ``away(syncTime:)``: the quorum works without that monitor.
     case covered(syncTime: Duration)
-    /// Asks the leader for a permit. The time is the sender's clock.
+    /// Asks for a permit. The time is the sender's clock.
     case permitRequest(Permits.Reason, sent: Duration)
     case permit(requestSent: Duration)
+    /// Tests the link between two members of a quorum.
+    case ping
+    case pong
     /// The sender has stopped serving. The message has the epoch of the sender's last quorum.
     case resigned
     /// The sender's store sync cannot keep up with the commits.

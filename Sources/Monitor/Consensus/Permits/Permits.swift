@@ -3,6 +3,9 @@
 /// A monitor cannot know whether it is the only one with a fault. The leader sees all requests, and grants a permit
 /// only if the quorum can spare the monitor together with all other holders. Permits protect availability alone: to
 /// Paxos, a monitor that leaves is one that has failed.
+///
+/// A quorum proves only the links to its leader. For its own repair, the leader therefore also needs the permit of a
+/// peon that could succeed it.
 final class Permits: MemberComponent {
     enum Reason { case slowDisk, repair }
 
@@ -19,11 +22,13 @@ final class Permits: MemberComponent {
     /// On the leader: until when each rank counts as absent, and until when its store counts as corrupt.
     private var holders: [Int: Duration] = [:]
     private var corrupt: [Int: Duration] = [:]
+    /// On a peon: the leader's latest request, and the members that have answered a ping since.
+    private var succession: (requestSent: Duration, reached: Set<Int>)?
 
     init(member: QuorumMember) { self.member = member }
 
     /// Voids all permits, because they were granted for another quorum.
-    func quorumFormed() { (pending, holders, corrupt) = (nil, [:], [:]) }
+    func quorumFormed() { (pending, holders, corrupt, succession) = (nil, [:], [:], nil) }
 
     func canSpare(_ rank: Int, of members: Set<Int>) -> Bool {
         if member.hasFault(.leaveWithoutPermit) { return true }
@@ -32,24 +37,47 @@ final class Permits: MemberComponent {
         ).canSpare(rank, of: members)
     }
 
-    /// Asks the leader once. `use` runs if the permit arrives in time.
+    /// Asks once. `use` runs if the permit arrives in time.
     func request(_ kind: Reason, use: @escaping () -> Void) {
         let now = environment.monotonicTime
         if member.isLeader {
-            if grant(kind, to: member.rank) { use() }
+            let decide = { [unowned self] in if member.isLeader, grant(kind, to: member.rank) { use() } }
+            // A monitor with a slow disk returns at once if it is needed, and ceph-mon would not answer.
+            guard kind == .repair, !member.mode.usesLeases else { return decide() }
+            corrupt[member.rank] = now + reservation
+            askPeers(kind, use: decide)
         } else if member.isPeon, member.mode == .foreignLeader {
             // ceph-mon grants nothing. Each rank decides for itself in a time slot of its own, which is so far from the
             // previous slot that the leader has noticed any departure.
             let slot = Int((now - member.quorumState.since) / reservation) % (2 * monmap.count)
             if slot == 2 * member.rank, paxos.isLeaseValid, grant(kind, to: member.rank) { use() }
         } else {
-            pending = (kind, pending.flatMap { $0.kind == kind ? $0.since : nil } ?? now, use)
-            member.broadcast(.permitRequest(kind, sent: now))
+            askPeers(kind, use: use)
         }
     }
 
+    private func askPeers(_ kind: Reason, use: @escaping () -> Void) {
+        let now = environment.monotonicTime
+        pending = (kind, pending.flatMap { $0.kind == kind ? $0.since : nil } ?? now, use)
+        member.broadcast(.permitRequest(kind, sent: now))
+    }
+
     func handleRequest(_ kind: Reason, sent: Duration, from rank: Int) {
-        if member.isLeader, grant(kind, to: rank) { member.send(.permit(requestSent: sent), to: rank) }
+        if member.isLeader {
+            if grant(kind, to: rank) { member.send(.permit(requestSent: sent), to: rank) }
+        } else if member.isPeon, rank == member.leader, kind == .repair,
+            !member.elector.disallowed.contains(member.rank)
+        {
+            succession = (sent, [member.rank])
+            member.broadcast(.ping)
+        }
+    }
+
+    func handlePong(from rank: Int) {
+        succession?.reached.insert(rank)
+        guard let (sent, reached) = succession, canSpare(member.leader, of: reached) else { return }
+        succession = nil
+        member.send(.permit(requestSent: sent), to: member.leader)
     }
 
     func handlePermit(requestSent: Duration, epoch: UInt32) {
