@@ -142,7 +142,6 @@ package final class QuorumMember {
         sync.serving.trim(at: environment.monotonicTime)
         sync.tick()
         repair.tick()
-
     }
 
     /// Shuts down, and tells the other monitors that they need not wait for this monitor's lease.

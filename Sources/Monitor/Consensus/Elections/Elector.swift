@@ -108,7 +108,6 @@ package final class Elector {
         member.joinElection()
         // Even a monitor that neither proposes nor votes in this epoch must not wait forever for its end.
         if epoch % 2 == 1, !expireTimer.isRunning { startTimeout() }
-
     }
 
     func persist() {

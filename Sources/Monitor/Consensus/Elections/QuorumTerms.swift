@@ -19,7 +19,6 @@ struct Voter {
     fileprivate var upgrade: [Int] {
         metadata[MonitorProgram.upgradeKey]?.split { !$0.isNumber }.compactMap { Int($0) } ?? []
     }
-
 }
 
 /// The features, release and mode that all members of a quorum support.

@@ -31,5 +31,4 @@ extension Prober {
         let all = extraPeers.map(\.description).sorted().joined(separator: ",")
         return "adding peer \(vector) to list: \(all)"
     }
-
 }

@@ -84,7 +84,6 @@ extension Paxos {
                 member.bootstrap()
             }
         }
-
     }
 
     /// Replies to a leader's `collect` with this monitor's committed and accepted values (`handle_collect`).

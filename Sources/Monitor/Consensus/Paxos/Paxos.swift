@@ -32,7 +32,6 @@ package final class Paxos {
 
         package var isUpdating: Bool { self == .updating || self == .updatingPrevious }
         package var isWriting: Bool { self == .writing || self == .writingPrevious }
-
     }
 
     package static let prefix = "paxos"

@@ -28,5 +28,4 @@ struct RoundPace {
     func isSlow(at now: Duration) -> Bool {
         roundTime >= .seconds(1) && now - lastStart < roundTime + .seconds(60)
     }
-
 }

@@ -65,5 +65,4 @@ extension DiskActivity {
 
     /// How long an election and its recovery would stop writes on this disk. No shorter outage justifies an election.
     var electionTime: Duration { syncTime * 10 }
-
 }

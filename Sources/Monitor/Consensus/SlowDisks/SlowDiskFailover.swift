@@ -159,7 +159,6 @@ final class SlowDiskFailover: MemberComponent {
         isTesting = true
         member.syncDisk { [self] in isTesting = false }
     }
-
 }
 
 extension QuorumMember {

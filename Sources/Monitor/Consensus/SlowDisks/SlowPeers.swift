@@ -69,5 +69,4 @@ final class SlowPeers: MemberComponent {
         member.send(.covered(syncTime: environment.diskActivity.latestSync), to: rank)
         member.notify(.peerSteppedAside(name))
     }
-
 }

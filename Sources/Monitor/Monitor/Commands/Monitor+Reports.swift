@@ -21,7 +21,6 @@ extension Monitor {
     package func dumpStatus(to formatter: inout CephFormatter) {
         StatusReport(monitor: self).dumpStatus(to: &formatter)
     }
-
 }
 
 extension Monitor {

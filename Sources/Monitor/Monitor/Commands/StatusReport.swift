@@ -152,7 +152,6 @@ struct StatusReport: MonitorComponent {
                     $0.string("fault", fault.rawValue)
                 }
             }
-
         }
         monitor.reply(to: request, MPing(status: formatter.output.cephText))
     }

@@ -45,7 +45,6 @@ package protocol Environment: ConsensusEnvironment {
     func leaveFormerAddresses()
     /// Stops reconnecting to unreachable monitors, except those at the `known` addresses.
     func giveUpMonitors(except known: Set<EntityAddressVector>)
-
 }
 
 extension Environment {
@@ -64,5 +63,4 @@ extension Environment {
     package var unsentBytes: Int { 0 }
 
     package func corruptStores() -> [String] { [] }
-
 }

@@ -70,5 +70,4 @@ extension Monitor: ConsensusDelegate {
         session.isAuthenticated = true
         return session
     }
-
 }

@@ -111,5 +111,4 @@ struct MonitorHealth: MonitorObservations, MonitorComponent {
             "clients or daemons still connect to old addresses of mon%plurals% %names%",
             count: 1, detail: detail)
     }
-
 }

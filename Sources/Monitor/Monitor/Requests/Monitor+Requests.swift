@@ -66,5 +66,4 @@ extension Monitor {
         guard request.claimReply(), let proxy = request.session.proxy else { return }
         forwarder.sendRoute(nil, for: request, to: proxy)
     }
-
 }

@@ -19,7 +19,6 @@ extension Monitor: MonitorSettings {
         get { proposer.isGathering }
         set { proposer.isGathering = newValue }
     }
-
 }
 
 extension CommandRegistry {

@@ -90,5 +90,4 @@ extension Monitor {
     package func storedMonitorMetadata() throws -> MonitorMetadata {
         try .stored(in: environment.store)
     }
-
 }

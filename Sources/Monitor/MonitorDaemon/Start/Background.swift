@@ -61,5 +61,4 @@ enum Background {
             close(null)
         }
     }
-
 }

@@ -59,5 +59,4 @@ extension ConfigService {
         }
         return found
     }
-
 }

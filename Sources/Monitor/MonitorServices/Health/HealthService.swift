@@ -246,5 +246,4 @@ extension ClogType {
         default: self = .info
         }
     }
-
 }

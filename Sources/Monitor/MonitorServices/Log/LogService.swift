@@ -45,7 +45,6 @@ package final class LogService: ServiceState, PaxosService {
                 throw MonitorStartError("logm/full_\(latest), the latest summary, is not in the store")
             }
             summary = try CephDecoder.decode(LogSummary.self, from: value, named: "logm/full_\(latest)")
-
         }
         // The summary may cover versions that this monitor has missed, and that its log files still lack.
         let known = min(summary.version, max(writtenTo ?? .max, max(firstCommitted, 1) - 1), lastCommitted)

@@ -64,5 +64,4 @@ struct MonElectionCommands: MonMapCommands {
         try service.requireMember(name)
         return name
     }
-
 }
