@@ -130,14 +130,16 @@ package final class Simulation {
     func finishAndCheck() -> Violation? {
         endFaults()
         let quiet = now
-        run(seconds: 60) { self.checker.lastWriteTime > quiet + 2_000_000_000 && self.hasFullQuorum }
+        // As in Ceph, a sync that has lost a message restarts after `mon_sync_timeout`, a minute. The majority may depend on it.
+        let limit = hosts.contains { $0.process?.monitor.member.state == .synchronizing } ? 90 : 60
+        run(seconds: Double(limit)) {
+            self.checker.lastWriteTime > quiet + 2_000_000_000 && self.hasFullQuorum
+        }
         guard violation == nil else { return violation }
         if checker.lastWriteTime <= quiet, !clients.isEmpty {
-            checker.report(.progress, "no write within 60 s after the faults ended: \(stateText)")
+            checker.report(.progress, "no write within \(limit) s after the faults ended: \(stateText)")
             return violation
         }
-        // A monitor whose sync provider fell silent waits for `mon_sync_timeout`, a minute, before it tries
-        // another.
         for _ in 0..<30 where violation == nil && !hasFullQuorum {
             recreateOrphanedMonitors()
             upgradeExcluded()
@@ -149,7 +151,8 @@ package final class Simulation {
         }
         guard violation == nil else { return violation }
         if !hasFullQuorum {
-            checker.report(.progress, "no full quorum within 90 s after the faults ended: \(stateText)")
+            checker.report(
+                .progress, "no full quorum within \(limit + 30) s after the faults ended: \(stateText)")
             return violation
         }
         for client in clients { client.stop() }

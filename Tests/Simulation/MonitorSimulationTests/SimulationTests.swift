@@ -54,6 +54,11 @@ import Testing
                 == nil)
     }
 
+    @Test func `writes resume after a sync that the majority depends on has timed out`() throws {
+        let plan = SimulationPlan(seed: 4_153_049, monitors: 3, seconds: 20, kinds: Self.allKinds)
+        #expect(try Simulation(plan).runPlan() == nil)
+    }
+
     @Test func `an election that undoes the removal of a dead manager does not restart its grace`() throws {
         #expect(
             try Simulation(SimulationPlan(correlatedSeed: 3_103_165, monitors: 3, clients: 1)).runPlan()
