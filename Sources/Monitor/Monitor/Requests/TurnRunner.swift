@@ -57,8 +57,8 @@ final class TurnRunner: MonitorComponent {
         guard monitor.state != .shutdown else { return }
         begin(.step("replies and maps", of: "an earlier commit"))
         while !isOverdue, let action = postponedActions.popFirst() { action() }
-        retries.append(contentsOf: postponedRetries)
-        postponedRetries = []
+        postponeRetries()
+        swap(&retries, &postponedRetries)
     }
 
     var hasPostponedWork: Bool {
@@ -82,6 +82,12 @@ final class TurnRunner: MonitorComponent {
         while environment.monotonicTime <= end, let request = retries.popFirst() {
             MessageDispatcher(monitor: monitor).dispatch(request)
         }
+        postponeRetries()
+    }
+
+    private func postponeRetries() {
+        // Copying a large backlog would take longer than the slice itself.
+        guard !postponedRetries.isEmpty else { return swap(&retries, &postponedRetries) }
         // These requests were tried before the postponed ones, and so arrived earlier.
         postponedRetries.prepend(contentsOf: retries)
         retries.removeAll(keepingCapacity: true)
