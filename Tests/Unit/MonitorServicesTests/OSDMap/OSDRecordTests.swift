@@ -47,4 +47,29 @@ import Testing
         #expect(try reports() == 1)
     }
 
+    @Test(arguments: [true, false])
+    func `a long turn postpones repeated failure reports, and omits those cancelled meanwhile`(
+        staysReadable: Bool
+    ) throws {
+        let cluster = try OSDCluster(osds: 3)
+        let monitor = cluster.monitor
+        for reporter: Int32 in [0, 1] {
+            try cluster.tell(cluster.failure(of: 2, for: 1, .failed), from: cluster.osd(reporter))
+        }
+        (monitor.member.epoch, monitor.scheduler.postponed) = (4, [])
+        monitor.services.osdMaps.failures.resubmitReports()
+        let postponed = monitor.scheduler.postponed.take() ?? []
+        monitor.commits.hasLease = staysReadable
+        try cluster.tell(cluster.failure(of: 2, for: 1, []), from: cluster.osd(0), wait: .zero)
+        for action in postponed { action() }
+        monitor.commits.hasLease = true
+        monitor.clusterLog(.info, "readable again")
+        try cluster.environment.advance(by: .seconds(2))
+        func lines(by reporter: Int) -> [String] {
+            cluster.environment.clusterLog.map(\.message).filter { $0.hasSuffix("by osd.\(reporter)") }
+        }
+        #expect(postponed.count == 2)
+        #expect(lines(by: 0).last == "osd.2 failure report canceled by osd.0")
+        #expect(lines(by: 1).count == 2)
+    }
 }

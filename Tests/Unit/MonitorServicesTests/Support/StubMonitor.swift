@@ -14,7 +14,7 @@ import Testing
 final class StubMonitor: SteppedMonitor {
     let steppedEnvironment: SteppedEnvironment
     let member: SoleMember
-    private let scheduler: StubScheduler
+    let scheduler: StubScheduler
     let commits: DirectCommits
     private var logSequence: UInt64 = 0
     private lazy var requests = StubRequests(services, scheduler, steppedEnvironment)

@@ -40,7 +40,12 @@ final class StubScheduler: ServiceScheduler {
     }
 
     func cancel(_ timer: TimerID) { environment.cancel(timer) }
-    func runOrPostpone(_ action: @escaping () -> Void) { action() }
+    func runOrPostpone(_ action: @escaping () -> Void) {
+        if postponed == nil { action() } else { postponed?.append(action) }
+    }
+
+    /// Set to an array to collect the actions that a long turn would postpone.
+    var postponed: [() -> Void]?
     func resume(_ request: Request, _ handle: () throws -> RequestOutcome) {
         onResume(request, Result(catching: handle))
     }

@@ -117,18 +117,29 @@ package final class FailureDetector: OSDMapComponent {
 
     /// Submits the reports of this monitor's sessions again, if there was an election since.
     func resubmitReports() {
-        // While the service is unreadable, a cancellation may be waiting.
         guard service.isReadable() else { return }
         let (now, epoch) = (environment.monotonicTime, context.quorum.epoch)
         let (sessions, longest) = (sessions, longestFailure)
         _ = sessionReports.take { sessions[$0.connection] == nil || now - $0.since >= longest }
-        let due = sessionReports.take {
+        let due = sessionReports.keys {
             $0.electionEpoch != epoch
                 && sessions.silence(of: $0.connection) ?? .zero < Self.longestReporterSilence
         }
-        for report in due {
+        for key in due { resubmit(key) }
+    }
+
+    /// A failed rack leaves tens of thousands of reports. In one turn, they would delay the heartbeats and cause the next election.
+    private func resubmit(_ key: SessionFailureReports.Key) {
+        context.scheduler.runOrPostpone { [self] in
+            // While the service is unreadable, a cancellation may be waiting.
+            guard service.isReadable() else {
+                return service.whenReadable(0) { [self] in if $0 == .ready { resubmit(key) } }
+            }
+            guard let report = sessionReports.take(key, unlessSubmittedIn: context.quorum.epoch) else {
+                return
+            }
             var message = report.message
-            message.failedFor = Int32(clamping: (now - report.since).components.seconds)
+            message.failedFor = Int32(clamping: (environment.monotonicTime - report.since).components.seconds)
             context.emit(.resubmit(MessageEnvelope(message), on: report.connection))
         }
     }

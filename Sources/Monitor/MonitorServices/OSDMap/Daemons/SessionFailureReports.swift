@@ -15,7 +15,7 @@ struct SessionFailureReports {
         let electionEpoch: UInt32
     }
 
-    private struct Key: Hashable {
+    struct Key: Hashable {
         let target: Int32
         let reporter: Int32
     }
@@ -34,11 +34,20 @@ struct SessionFailureReports {
         reports[Key(target: target, reporter: reporter)] = nil
     }
 
-    /// Removes the reports that match, and returns them in an order that is the same in every run.
+    /// The reports that match, in an order that is the same in every run.
+    func keys(where matches: (Report) -> Bool) -> [Key] {
+        reports.compactMap { matches($0.value) ? $0.key : nil }.sorted {
+            ($0.target, $0.reporter) < ($1.target, $1.reporter)
+        }
+    }
+
+    /// Removes and returns a report, unless it was submitted in this election epoch.
+    mutating func take(_ key: Key, unlessSubmittedIn epoch: UInt32) -> Report? {
+        reports[key]?.electionEpoch == epoch ? nil : reports.removeValue(forKey: key)
+    }
+
+    /// Removes and returns the reports that match.
     mutating func take(where matches: (Report) -> Bool) -> [Report] {
-        let found = reports.filter { matches($0.value) }
-        for key in found.keys { reports[key] = nil }
-        return found.sorted { ($0.key.target, $0.key.reporter) < ($1.key.target, $1.key.reporter) }
-            .map(\.value)
+        keys(where: matches).compactMap { reports.removeValue(forKey: $0) }
     }
 }
