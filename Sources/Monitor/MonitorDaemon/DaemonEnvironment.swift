@@ -61,6 +61,7 @@ package final class DaemonEnvironment: Environment {
     /// No write runs on the loop before this time, because the disk has stalled and may do so again.
     private var distrustedUntil = Duration.zero
     private let timers: LoopTimers
+    let polledTasks: PolledTasks
     /// Called once when the monitor stops: with the reason after a failure, or with nil if it was removed.
     package var onShutdown: ((String?) -> Void)?
     /// Called when the monitor's addresses change.
@@ -85,10 +86,11 @@ package final class DaemonEnvironment: Environment {
     package init(
         loop: any EventLoop, store: any DatabaseStore, dataDirectory: String, log: any DaemonLog,
         synced: Bool = true
-    ) {
+    ) throws {
         loop.preconditionInEventLoop()
         self.loop = loop
         timers = LoopTimers(on: loop)
+        polledTasks = try PolledTasks(on: loop)
         database = store
         sink = log
         self.dataDirectory = dataDirectory
@@ -105,6 +107,7 @@ package final class DaemonEnvironment: Environment {
     package func close() {
         loop.preconditionInEventLoop()
         timers.cancelAll()
+        polledTasks.close()
         writer?.submit(submitted)
         submitted = []
         writer?.close()
@@ -162,6 +165,7 @@ package final class DaemonEnvironment: Environment {
     package var monotonicTime: Duration { SystemClock.monotonic - started }
 
     package func schedule(after delay: Duration, _ action: @escaping () -> Void) -> TimerID {
+        guard delay > .zero else { return TimerID(timers.schedule(in: polledTasks, action)) }
         let amount = TimeAmount.nanoseconds(
             delay.components.seconds * 1_000_000_000 + delay.components.attoseconds / 1_000_000_000)
         return TimerID(timers.schedule(after: amount, action))

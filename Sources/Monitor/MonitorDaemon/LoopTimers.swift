@@ -37,6 +37,15 @@ final class LoopTimers {
         return lastID
     }
 
+    /// Sets a timer that fires after the loop's next poll.
+    func schedule(in tasks: PolledTasks, _ action: @escaping () -> Void) -> UInt64 {
+        lastID += 1
+        actions[lastID] = action
+        let timers = NIOLoopBound(self, eventLoop: loop)
+        tasks.execute { [id = lastID] in timers.value.actions.removeValue(forKey: id)?() }
+        return lastID
+    }
+
     func cancel(_ id: UInt64) {
         _ = actions.removeValue(forKey: id)
         guard queue.count > 2 * actions.count + Self.maximumCancelled else { return }
@@ -56,8 +65,7 @@ final class LoopTimers {
     }
 
     private func runDue() {
-        // Timers that these actions set run in a later task, so that the loop can serve its sockets in
-        // between.
+        // Timers that these actions set run in a later task, so that other tasks run in between.
         let (now, newest) = (loop.now, lastID)
         while let first = queue.min, first.due <= now, first.id <= newest {
             _ = queue.popMin()

@@ -163,7 +163,7 @@ package final class MonitorDaemon: @unchecked Sendable {
     }
 
     private func makeMonitor(_ snapshot: KeySnapshot) throws -> (MonitorNetwork, OwnAddresses, Int) {
-        let environment = DaemonEnvironment(
+        let environment = try DaemonEnvironment(
             loop: loop, store: store, dataDirectory: configuration.dataDirectory, log: log)
         let monmap = try MonMap.stored(in: store)
         let monitor = Monitor(
@@ -218,7 +218,8 @@ package final class MonitorDaemon: @unchecked Sendable {
             self?.messenger?.refuseNewPeers()
             self?.end(because: reason)
         }
-        let network = MonitorNetwork(loop: loop, group: group, monitor: monitor)
+        let network = MonitorNetwork(
+            loop: loop, polledTasks: environment.polledTasks, group: group, monitor: monitor)
         environment.transport = network
         (self.environment, self.monitor, self.network) = (environment, monitor, network)
         return (network, own, monitor.rank)

@@ -39,7 +39,7 @@ package final class StandaloneMonitor: @unchecked Sendable {
     ) throws -> StandaloneMonitor {
         let store = try MonitorDirectory(path: directory).open()
         return try loop.submit {
-            let environment = DaemonEnvironment(
+            let environment = try DaemonEnvironment(
                 loop: loop, store: store, dataDirectory: directory, log: log, synced: synced)
             let monmap = try MonMap.stored(in: store)
             let name = monmap.ranks.first ?? "a"

@@ -15,7 +15,7 @@ import Testing
         let written = try await loop.submit {
             var options = StoreOptions()
             options.createIfMissing = true
-            let environment = DaemonEnvironment(
+            let environment = try DaemonEnvironment(
                 loop: loop, store: try StoreEngine.leveldb.open("\(path)/store.db", options: options),
                 dataDirectory: path, log: QuietLog())
             for version in 1...5 { environment.writeFile("external_log_to", "\(version)\n") }

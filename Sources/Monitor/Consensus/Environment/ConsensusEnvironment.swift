@@ -6,7 +6,7 @@ import MonitorStore
 /// The clocks, store and network of a quorum member. All calls and callbacks happen on the thread that owns the member.
 package protocol ConsensusEnvironment: BasicEnvironment {
 
-    /// Calls `action` once, when `delay` has passed.
+    /// Calls `action` once, when `delay` has passed. With no delay, the messages that have arrived are read first.
     func schedule(after delay: Duration, _ action: @escaping () -> Void) -> TimerID
     /// Cancels a timer, if it has neither fired nor been cancelled.
     func cancel(_ timer: TimerID)

@@ -48,8 +48,7 @@ final class TurnRunner: MonitorComponent {
         }
         guard hasPostponedWork, !isResumeScheduled else { return }
         isResumeScheduled = true
-        // The event loop polls its sockets only while no timer is due.
-        _ = schedule(after: .microseconds(200)) { [self] in resume() }
+        _ = schedule(after: .zero) { [self] in resume() }
     }
 
     private func resume() {

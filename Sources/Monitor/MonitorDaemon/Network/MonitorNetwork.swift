@@ -16,6 +16,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     // Unchecked: `monitor` and `isPollingPaused` are only touched on `loop`; the rest is locked or set before
     // the first connection.
     private let loop: any EventLoop
+    private let polledTasks: PolledTasks
     private let group: any EventLoopGroup
     private let connections = NIOLockedValueBox<[UInt64: Connection]>([:])
     private unowned(unsafe) let monitor: Monitor
@@ -25,8 +26,9 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     private let messengerBox = NIOLockedValueBox<Messenger?>(nil)
     private var isPollingPaused = false
 
-    init(loop: any EventLoop, group: any EventLoopGroup, monitor: Monitor) {
+    init(loop: any EventLoop, polledTasks: PolledTasks, group: any EventLoopGroup, monitor: Monitor) {
         self.loop = loop
+        self.polledTasks = polledTasks
         self.group = group
         self.monitor = monitor
     }
@@ -125,7 +127,8 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
         let item = Incoming(message, on: connection.id, of: type == .client ? connection : nil, reservation)
         guard waiting.add(item, lane: type == .mon ? nil : .connection(connection.id), isOSD: type == .osd)
         else { return }
-        loop.execute { [self] in deliver() }
+        // On the monitor's own loop, the message comes from a poll.
+        if loop.inEventLoop { loop.execute { [self] in deliver() } } else { deliverAfterPolling() }
     }
 
     /// A message that waits for the monitor's loop.
@@ -175,33 +178,31 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
         // up.
         let limit = (messenger?.waitingBytes ?? 0) + Self.maximumSliceBytes
         while let item = monitor.hasPostponedWork ? waiting.nextUrgent() : waiting.next() {
-            guard isReadingReplies(item.client) else {
-                waiting.hold(item, lane: .connection(item.connection))
-                pollPausedClients()
-                continue
-            }
-            if queueForwarded(item) { continue }
-            if let epoch = item.epoch, epoch != monitor.electionEpoch { continue }
-            let began = NIODeadline.now()
-            openSession(item.connection)
-            monitor.receive(
-                item.message, on: ConnectionID(item.connection), size: item.reservation.bytes,
-                holding: item.reservation)
-            item.reservation.handedOver()
-            let now = NIODeadline.now()
-            waiting.charge(now - began)
-            if now >= end || messenger?.waitingBytes ?? 0 > limit {
+            deliver(item)
+            if NIODeadline.now() >= end || messenger?.waitingBytes ?? 0 > limit {
                 return deliverAfterPolling()
             }
         }
         if monitor.hasPostponedWork { deliverAfterPolling() }
     }
 
-    /// NIO polls its sockets, where leases and their acknowledgements arrive, only while no task is due. The delay must therefore
-    /// begin after this task and the queued ones, which may take longer than the delay.
-    private func deliverAfterPolling() {
-        loop.execute { [self] in loop.scheduleTask(in: .microseconds(40)) { [self] in deliver() } }
+    private func deliver(_ item: Incoming) {
+        guard isReadingReplies(item.client) else {
+            waiting.hold(item, lane: .connection(item.connection))
+            return pollPausedClients()
+        }
+        if queueForwarded(item) { return }
+        if let epoch = item.epoch, epoch != monitor.electionEpoch { return }
+        let began = NIODeadline.now()
+        openSession(item.connection)
+        monitor.receive(
+            item.message, on: ConnectionID(item.connection), size: item.reservation.bytes,
+            holding: item.reservation)
+        item.reservation.handedOver()
+        waiting.charge(.now() - began)
     }
+
+    private func deliverAfterPolling() { polledTasks.execute { [self] in deliver() } }
 
     private static let slice = TimeAmount.milliseconds(2)
     private static let maximumSliceBytes = 16 << 20
