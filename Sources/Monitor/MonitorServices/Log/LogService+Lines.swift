@@ -58,7 +58,7 @@ extension LogService {
     func numberedLines(into transaction: inout StoreTransaction) -> LogVersion {
         // The first commit of a cluster upgraded to 17 migrates the lines that were in the summary so far.
         let earlier = summary.tailByChannel.values.joined().map(\.second)
-        let lines = earlier.isEmpty ? pending : (pending + earlier).sorted { $0.stamp < $1.stamp }
+        let lines = pendingByTime(with: earlier)
         var ends = summary.channelBounds.mapValues(\.second)
         for line in lines {
             let number = ends[line.channel] ?? 0

@@ -12,8 +12,8 @@ import NIOCore
 /// which records the range of those keys, is written only periodically.
 package final class LogService: ServiceState, PaxosService {
     package private(set) var summary = LogSummary()
-    /// The lines of the next version by time, equal times in order of arrival.
-    var pending: [LogEntry] = []
+    /// The lines of the next version in order of arrival.
+    private(set) var pending: [LogEntry] = []
     private var pendingKeys: Set<LogEntryKey> = []
     private var ownLines = OwnLogLines()
     /// The timer that sends unsent lines which are waiting to be batched.
@@ -84,7 +84,8 @@ package final class LogService: ServiceState, PaxosService {
 
     package func encodePending(into transaction: inout StoreTransaction) throws {
         let version = lastCommitted + 1
-        let lines = context.release < .quincy ? LogVersion(pending) : numberedLines(into: &transaction)
+        let lines =
+            context.release < .quincy ? LogVersion(pendingByTime()) : numberedLines(into: &transaction)
         let value = context.encoded(lines, features: context.quorum.terms.features)
         put(version, value, into: &transaction)
         putLastCommitted(version, into: &transaction)
@@ -143,20 +144,19 @@ package final class LogService: ServiceState, PaxosService {
     @discardableResult
     func add(_ entry: LogEntry) -> Bool {
         guard !summary.contains(entry.key), pendingKeys.insert(entry.key).inserted else { return false }
-        insertByTime(entry)
+        pending.append(entry)
         return true
     }
 
     /// Adds a line from the `log` command without deduplication: the same text twice at one moment makes two lines.
     func addAnyway(_ entry: LogEntry) {
         pendingKeys.insert(entry.key)
-        insertByTime(entry)
+        pending.append(entry)
     }
 
-    private func insertByTime(_ entry: LogEntry) {
-        var position = pending.count
-        while position > 0, pending[position - 1].stamp > entry.stamp { position -= 1 }
-        pending.insert(entry, at: position)
+    /// The pending lines and `others` by time, equal times in order of arrival.
+    func pendingByTime(with others: [LogEntry] = []) -> [LogEntry] {
+        (pending + others).sorted { $0.stamp < $1.stamp }
     }
 
     /// Adds this monitor's own lines to the next version, or sends them to the leader.
