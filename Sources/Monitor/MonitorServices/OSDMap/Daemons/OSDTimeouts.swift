@@ -30,9 +30,10 @@ package final class OSDTimeouts: OSDMapComponent {
                 lastBeacons[osd] = (context.quorum.time, Int32(clamping: settings.reportTimeout))
                 continue
             }
-            guard service.policy.mayMarkDown(osd) else { continue }
             let silence = (context.quorum.time - last.time).inSeconds
-            guard silence > max(timeout, 2 * Double(last.interval)) else { continue }
+            guard silence > max(timeout, 2 * Double(last.interval)), service.policy.mayMarkDown(osd) else {
+                continue
+            }
             context.clusterLog(
                 .info,
                 "osd.\(osd) marked down after no beacon for \(CephNumber.fixed(silence, precision: 6)) seconds"
