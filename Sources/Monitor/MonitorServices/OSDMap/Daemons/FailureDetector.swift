@@ -117,6 +117,7 @@ package final class FailureDetector: OSDMapComponent {
 
     /// Submits the reports of this monitor's sessions again, if there was an election since.
     func resubmitReports() {
+        // Otherwise every tick would add another waiter for each report.
         guard service.isReadable() else { return }
         let (now, epoch) = (environment.monotonicTime, context.quorum.epoch)
         let (sessions, longest) = (sessions, longestFailure)
