@@ -108,7 +108,7 @@ extension QuorumMember {
         case .permitRequest(let reason, let sent): permits.handleRequest(reason, sent: sent, from: sender)
         case .permit(let sent): permits.handlePermit(requestSent: sent, epoch: epoch)
         case .ping: if isOfQuorum { send(.pong, to: sender) }
-        case .pong: if isOfQuorum { permits.handlePong(from: sender) }
+        case .pong: if isOfQuorum { permits.succession.handlePong(from: sender) }
         case .resigned:
             if paxos.leasePromise.release(monmap.ranks[sender], lastQuorum: epoch) {
                 peers.continueWithout(sender, .resigned)

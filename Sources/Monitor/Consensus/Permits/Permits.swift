@@ -22,13 +22,18 @@ final class Permits: MemberComponent {
     /// On the leader: until when each rank counts as absent, and until when its store counts as corrupt.
     private var holders: [Int: Duration] = [:]
     private var corrupt: [Int: Duration] = [:]
-    /// On a peon: the leader's latest request, and the members that have answered a ping since.
-    private var succession: (requestSent: Duration, reached: Set<Int>)?
+    let succession: Succession
 
-    init(member: QuorumMember) { self.member = member }
+    init(member: QuorumMember) {
+        self.member = member
+        succession = Succession(member: member)
+    }
 
     /// Voids all permits, because they were granted for another quorum.
-    func quorumFormed() { (pending, holders, corrupt, succession) = (nil, [:], [:], nil) }
+    func quorumFormed() {
+        (pending, holders, corrupt) = (nil, [:], [:])
+        succession.cancel()
+    }
 
     func canSpare(_ rank: Int, of members: Set<Int>) -> Bool {
         if member.hasFault(.leaveWithoutPermit) { return true }
@@ -65,19 +70,9 @@ final class Permits: MemberComponent {
     func handleRequest(_ kind: Reason, sent: Duration, from rank: Int) {
         if member.isLeader {
             if grant(kind, to: rank) { member.send(.permit(requestSent: sent), to: rank) }
-        } else if member.isPeon, rank == member.leader, kind == .repair,
-            !member.elector.disallowed.contains(member.rank)
-        {
-            succession = (sent, [member.rank])
-            member.broadcast(.ping)
+        } else if member.isPeon, rank == member.leader, kind == .repair {
+            succession.begin(requestSent: sent)
         }
-    }
-
-    func handlePong(from rank: Int) {
-        succession?.reached.insert(rank)
-        guard let (sent, reached) = succession, canSpare(member.leader, of: reached) else { return }
-        succession = nil
-        member.send(.permit(requestSent: sent), to: member.leader)
     }
 
     func handlePermit(requestSent: Duration, epoch: UInt32) {
