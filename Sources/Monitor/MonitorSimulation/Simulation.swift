@@ -131,19 +131,19 @@ package final class Simulation {
         endFaults()
         let quiet = now
         // As in Ceph, a sync that has lost a message restarts after `mon_sync_timeout`, a minute. The majority may depend on it.
-        let limit = hosts.contains { $0.process?.monitor.member.state == .synchronizing } ? 90 : 60
-        run(seconds: Double(limit)) {
-            self.checker.lastWriteTime > quiet + 2_000_000_000 && self.hasFullQuorum
-        }
-        guard violation == nil else { return violation }
-        if checker.lastWriteTime <= quiet, !clients.isEmpty {
-            checker.report(.progress, "no write within \(limit) s after the faults ended: \(stateText)")
-            return violation
-        }
-        for _ in 0..<30 where violation == nil && !hasFullQuorum {
+        let isSyncing = hosts.contains { $0.process?.monitor.member.state == .synchronizing }
+        let lacksWrite = { self.checker.lastWriteTime <= quiet && !self.clients.isEmpty }
+        run(seconds: 60) { self.checker.lastWriteTime > quiet + 2_000_000_000 && self.hasFullQuorum }
+        let isLate = lacksWrite() && !isSyncing
+        for _ in 0..<30 where violation == nil && !isLate && (!hasFullQuorum || lacksWrite()) {
             recreateOrphanedMonitors()
             upgradeExcluded()
-            run(seconds: 1) { self.hasFullQuorum }
+            run(seconds: 1) { self.hasFullQuorum && !lacksWrite() }
+        }
+        if violation == nil, lacksWrite() {
+            checker.report(
+                .progress, "no write within \(isLate ? 60 : 90) s after the faults ended: \(stateText)")
+            return violation
         }
         // A monitor whose disk has failed repeatedly stays away for up to ten minutes.
         if hosts.contains(where: { $0.process?.monitor.member.isAwayForSlowDisk == true }) {
@@ -152,7 +152,7 @@ package final class Simulation {
         guard violation == nil else { return violation }
         if !hasFullQuorum {
             checker.report(
-                .progress, "no full quorum within \(limit + 30) s after the faults ended: \(stateText)")
+                .progress, "no full quorum within 90 s after the faults ended: \(stateText)")
             return violation
         }
         for client in clients { client.stop() }
