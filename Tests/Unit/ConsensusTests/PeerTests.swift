@@ -4,6 +4,17 @@ import Testing
 @testable import Consensus
 
 @Suite struct PeerTests {
+    @Test func `votes that miss Ceph's election timeout leave the quorum time to work`() throws {
+        let network = try TestNetwork(options: ["mon_slow_disk_failover": "false"])
+        network[2].writeTime = .seconds(5.2)
+        network[0].member.startElection()
+        network.run(12)
+        #expect(network[0].member.isLeader && network[0].member.quorum == [0, 1])
+        network[2].writeTime = .zero
+        network.run(10)
+        #expect(network[0].member.quorum == [0, 1, 2])
+    }
+
     @Test func `a single delay is forgotten after a minute, and a repeated one later`() {
         var backoff = PeerBackoff()
         backoff.noteDelay(.seconds(3), wasGivenUp: true, at: .seconds(10))

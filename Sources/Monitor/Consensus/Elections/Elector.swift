@@ -252,11 +252,12 @@ package final class Elector {
         }
     }
 
-    /// Whether a vote arrived just after the victory, perhaps because the voter's disk is slow. Without a new
-    /// election, the voter would stay out of the quorum for seconds.
+    /// Whether a vote missed an election that ended before Ceph's timeout. Without a new election, the voter would stay out of
+    /// the quorum for seconds. After the full timeout it must wait as in Ceph, or slow voters would leave no time for commits.
     private func isLate(_ vote: MMonElection, from sender: Int) -> Bool {
         vote.epoch == epoch &- 1 && member.isLeader && member.mode == .heartbeats
             && !member.quorum.contains(sender)
+            && member.quorumState.since - proposed < member.tunables.electionTimeout
     }
 
     /// Returns false if the message carries a newer monmap, with which this monitor then bootstraps.
