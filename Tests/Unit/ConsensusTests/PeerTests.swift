@@ -15,6 +15,19 @@ import Testing
         #expect(network[0].member.quorum == [0, 1, 2])
     }
 
+    @Test func `a member that keeps refusing new connections causes an election only at first`() throws {
+        let network = try TestNetwork()
+        let leader = network[0].member
+        network.rejected = [1]
+        var epochs: Set<UInt32> = []
+        for _ in 0..<15 {
+            leader.peerReset(leader.addressesByRank[1])
+            network.run(10)
+            epochs.insert(leader.electionEpoch)
+        }
+        #expect(epochs.count == 1 && leader.quorum == [0, 1, 2])
+    }
+
     @Test func `a single delay is forgotten after a minute, and a repeated one later`() {
         var backoff = PeerBackoff()
         backoff.noteDelay(.seconds(3), wasGivenUp: true, at: .seconds(10))

@@ -28,6 +28,11 @@ struct PeerBackoff {
         distrustedUntil = now + memory
     }
 
+    /// Keeps ignoring refusals for as long as further ones follow.
+    mutating func prolongDistrust(at now: Duration) {
+        if !trustsRefusal(at: now) { distrustedUntil = now + memory }
+    }
+
     private mutating func noteFalseAlarm(at now: Duration) {
         let isRepeated = lastFalseAlarm.map { now - $0 < .seconds(86400) } ?? false
         (memory, lastFalseAlarm) = (isRepeated ? min(memory * 4, .seconds(3600)) : .seconds(60), now)

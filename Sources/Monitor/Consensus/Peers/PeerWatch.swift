@@ -124,10 +124,11 @@ final class PeerWatch: MemberComponent {
         }
         // Behind a firewall, a ceph-mon leader renews its own lease until Ceph's timeouts expire.
         guard let rank = member.rank(of: addresses), rank != member.rank, absence(of: rank) != .resigned,
-            member.mode != .foreignLeader || rank != member.elector.lastWinner,
-            peers[rank]?.backoff.trustsRefusal(at: environment.monotonicTime) ?? true
+            member.mode != .foreignLeader || rank != member.elector.lastWinner
         else { return }
-        continueWithout(rank, .refused)
+        let now = environment.monotonicTime
+        if member.quorum.contains(rank) { peers[rank]?.backoff.prolongDistrust(at: now) }
+        if peers[rank]?.backoff.trustsRefusal(at: now) ?? true { continueWithout(rank, .refused) }
     }
 
     /// Stops waiting for a peer whose process seems to be gone.
