@@ -121,6 +121,7 @@ extension QuorumMember {
     }
 
     private func receiveElection(_ message: MMonElection, from peer: MonitorPeer) {
+        if message.op == .propose, rank(of: peer) != nil { prober.heardProposal() }
         guard state != .probing, state != .synchronizing, state != .initializing else { return }
         paxos.writer.whenIdle { [self] in
             guard state != .probing, state != .shutdown, !slowDisk.isAway, let sender = rank(of: peer) else {

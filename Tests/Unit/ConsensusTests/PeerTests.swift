@@ -28,6 +28,19 @@ import Testing
         #expect(epochs.count == 1 && leader.quorum == [0, 1, 2])
     }
 
+    @Test func `monitors that leave an election to the others still vote in it`() throws {
+        let network = try TestNetwork(count: 5)
+        network.isolated = [0, 2]
+        for rank in [1, 3, 4] {
+            for _ in 0..<2 { network[rank].member.prober.electionTimedOut() }
+        }
+        network.run(0.5)
+        try #require(network[3].member.state == .probing)
+        network[1].member.startElection()
+        network.run(5.2)
+        #expect(network[1].member.quorum == [1, 3, 4])
+    }
+
     @Test func `a single delay is forgotten after a minute, and a repeated one later`() {
         var backoff = PeerBackoff()
         backoff.noteDelay(.seconds(3), wasGivenUp: true, at: .seconds(10))

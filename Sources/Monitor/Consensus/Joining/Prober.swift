@@ -42,6 +42,15 @@ package final class Prober: MemberComponent {
         bootstrap()
     }
 
+    private var isQuiet: Bool { environment.monotonicTime < quietUntil ?? .zero }
+
+    /// Ends the quiet time, because the candidate may need this monitor's vote.
+    func heardProposal() {
+        guard member.state == .probing, isQuiet else { return }
+        quietUntil = .zero
+        electIfEnoughAnswered()
+    }
+
     private func bootstrapNow() {
         isBootstrapDue = false
         guard member.state != .shutdown else { return }
@@ -271,11 +280,13 @@ package final class Prober: MemberComponent {
             joinQuorum(message, session)
         } else if let peer = member.ownEntry.memberName(of: message.name, at: session.addresses) {
             outsideQuorum.insert(peer)
-            let needed = environment.monotonicTime < quietUntil ?? .zero ? monmap.count : monmap.majority
-            if outsideQuorum.count >= needed, member.ownEntry.memberName != nil {
-                member.startElection()
-            }
+            electIfEnoughAnswered()
         }
+    }
+
+    private func electIfEnoughAnswered() {
+        let needed = isQuiet ? monmap.count : monmap.majority
+        if outsideQuorum.count >= needed, member.ownEntry.memberName != nil { member.startElection() }
     }
 
     private func joinQuorum(_ message: MMonProbe, _ sender: MonitorPeer) {
