@@ -2,11 +2,14 @@ import Consensus
 import DequeModule
 import MonitorServices
 
+/// The senders whose messages need not wait for postponed work.
+package enum AdmittedSenders { case all, allButOSDs, monitors }
+
 /// Runs turns. A turn handles one input and all the work that follows from it immediately.
 ///
 /// One commit can wake thousands of requests. After ``slice``, the remaining work is postponed, so that the messages of other
-/// monitors are handled in between. The environment holds back other messages meanwhile (``Monitor/hasPostponedWork``), which
-/// keeps each client's requests in order.
+/// monitors are handled in between. The environment holds back other messages meanwhile (``Monitor/admittedSenders``), which
+/// keeps each sender's requests in order.
 final class TurnRunner: MonitorComponent {
     private static let slice = Duration.milliseconds(15)
 
@@ -16,6 +19,8 @@ final class TurnRunner: MonitorComponent {
     /// Requests that were waiting and are due for another attempt.
     private var retries = Deque<Request>()
     private var postponedRetries = Deque<Request>()
+    /// Thousands of OSDs can queue more than a beacon's grace of work, so nobody else waits for these.
+    private var postponedOSDRetries = Deque<Request>()
     private var postponedActions = Deque<() -> Void>()
     private var isResumeScheduled = false
     private var profile = TurnProfile(at: .zero)
@@ -46,7 +51,7 @@ final class TurnRunner: MonitorComponent {
                 total > 200 ? 1 : 2, .mon,
                 "long turn: \(total) ms, including \(longest.time.inMilliseconds) ms for \(longest.part)")
         }
-        guard hasPostponedWork, !isResumeScheduled else { return }
+        guard admittedSenders != .all, !isResumeScheduled else { return }
         isResumeScheduled = true
         _ = schedule(after: .zero) { [self] in resume() }
     }
@@ -57,11 +62,14 @@ final class TurnRunner: MonitorComponent {
         begin(.step("replies and maps", of: "an earlier commit"))
         while !isOverdue, let action = postponedActions.popFirst() { action() }
         postponeRetries()
-        swap(&retries, &postponedRetries)
+        dispatchForOneSlice { postponedRetries.popFirst() }
+        dispatchForOneSlice { postponedOSDRetries.popFirst() }
     }
 
-    var hasPostponedWork: Bool {
-        !(postponedRetries.isEmpty && postponedActions.isEmpty) && monitor.state != .shutdown
+    var admittedSenders: AdmittedSenders {
+        guard monitor.state != .shutdown else { return .all }
+        guard postponedRetries.isEmpty, postponedActions.isEmpty else { return .monitors }
+        return postponedOSDRetries.isEmpty ? .all : .allButOSDs
     }
 
     private var isOverdue: Bool { isInTurn && environment.monotonicTime - profile.began > Self.slice }
@@ -74,26 +82,31 @@ final class TurnRunner: MonitorComponent {
         if isOverdue || !postponedActions.isEmpty { postponedActions.append(action) } else { action() }
     }
 
-    /// Retries the waiting requests for one slice of their own. A peon may lose its lease right after this turn, so a long
-    /// commit must not use up their time.
-    private func runRetries() {
+    /// Retries get a slice of their own. A peon may lose its lease right after this turn, so a long commit must not use up
+    /// their time.
+    private func dispatchForOneSlice(_ next: () -> Request?) {
         let end = environment.monotonicTime + Self.slice
-        while environment.monotonicTime <= end, let request = retries.popFirst() {
+        while environment.monotonicTime <= end, let request = next() {
             MessageDispatcher(monitor: monitor).dispatch(request)
         }
-        postponeRetries()
     }
 
     private func postponeRetries() {
-        // Copying a large backlog would take longer than the slice itself.
-        guard !postponedRetries.isEmpty else { return swap(&retries, &postponedRetries) }
         // These requests were tried before the postponed ones, and so arrived earlier.
-        postponedRetries.prepend(contentsOf: retries)
-        retries.removeAll(keepingCapacity: true)
+        while let request = retries.popLast() {
+            if request.session.name.type == .osd {
+                postponedOSDRetries.prepend(request)
+            } else {
+                postponedRetries.prepend(request)
+            }
+        }
     }
 
     private func runNext() -> Bool {
-        if !retries.isEmpty { runRetries() }
+        if !retries.isEmpty {
+            dispatchForOneSlice { retries.popFirst() }
+            postponeRetries()
+        }
         guard let phase = endOfTurn.firstIndex(where: { !$0.isEmpty }) else { return false }
         let actions = endOfTurn[phase]
         endOfTurn[phase] = []
@@ -138,8 +151,8 @@ extension Monitor {
     /// Handles one input to completion. Every callback from the environment goes through this method.
     package func turn(_ body: () -> Void) { turns.run(body) }
 
-    /// Whether earlier turns have left work. Only messages from other monitors may be passed in until it is done.
-    package var hasPostponedWork: Bool { turns.hasPostponedWork }
+    /// Whose messages may be passed in now, given the work that earlier turns have left.
+    package var admittedSenders: AdmittedSenders { turns.admittedSenders }
 
     /// The duration of the longest turn in the last one to two minutes.
     package var longestTurn: Duration { turns.longest }

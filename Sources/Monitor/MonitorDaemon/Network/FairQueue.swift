@@ -1,6 +1,7 @@
 import CephEncoding
 import DequeModule
 import HeapModule
+import Monitor
 import NIOConcurrencyHelpers
 import NIOCore
 
@@ -74,8 +75,9 @@ final class FairQueue<Item: Sendable>: Sendable {
 
         var hasTurns: Bool { !osds.turns.isEmpty || !others.turns.isEmpty }
 
-        private mutating func takeTurn() -> Turn? {
-            if osds.turns.isEmpty || others.turns.isEmpty { leadOfOSDs = .zero }
+        private mutating func takeTurn(withOSDs: Bool) -> Turn? {
+            if !withOSDs || osds.turns.isEmpty || others.turns.isEmpty { leadOfOSDs = .zero }
+            guard withOSDs else { return others.turns.popMin() }
             return leadOfOSDs < .zero ? osds.turns.popMin() : others.turns.popMin() ?? osds.turns.popMin()
         }
 
@@ -99,10 +101,10 @@ final class FairQueue<Item: Sendable>: Sendable {
             self[lane].turns.insert(turn)
         }
 
-        mutating func takeNext() -> Item? {
+        mutating func takeNext(from senders: AdmittedSenders) -> Item? {
             if let lane = served.take() { giveTurn(to: lane) }
             if let item = urgent.popFirst() { return item }
-            while let turn = takeTurn() {
+            while senders != .monitors, let turn = takeTurn(withOSDs: senders == .all) {
                 // Lanes may have been dropped.
                 guard let item = turn.lane.items.popFirst() else { continue }
                 self[turn.lane].time = max(self[turn.lane].time, turn.time)
@@ -133,22 +135,15 @@ final class FairQueue<Item: Sendable>: Sendable {
         }
     }
 
-    /// Removes and returns the next item. After nil, the consumer counts as stopped.
-    func next() -> Item? {
+    /// Removes and returns the next item. After nil, the consumer counts as stopped, unless it has excluded some senders.
+    func next(from senders: AdmittedSenders = .all) -> Item? {
         state.withLockedValue { state in
-            if let item = state.takeNext() { return item }
+            if let item = state.takeNext(from: senders) { return item }
+            guard senders == .all else { return nil }
             state.isServed = false
             // The queue is empty, so past costs are forgiven.
             (state.osds.time, state.others.time) = (state.osds.latest, state.others.latest)
             return nil
-        }
-    }
-
-    /// Removes and returns the next of the items that precede all others. The consumer still counts as running.
-    func nextUrgent() -> Item? {
-        state.withLockedValue { state in
-            if let lane = state.served.take() { state.giveTurn(to: lane) }
-            return state.urgent.popFirst()
         }
     }
 

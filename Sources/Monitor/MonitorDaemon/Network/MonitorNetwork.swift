@@ -177,13 +177,13 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
         // A short request can ask for a large map. Yield to the sockets before hundreds of such replies pile
         // up.
         let limit = (messenger?.waitingBytes ?? 0) + Self.maximumSliceBytes
-        while let item = monitor.hasPostponedWork ? waiting.nextUrgent() : waiting.next() {
+        while let item = waiting.next(from: monitor.admittedSenders) {
             deliver(item)
             if NIODeadline.now() >= end || messenger?.waitingBytes ?? 0 > limit {
                 return deliverAfterPolling()
             }
         }
-        if monitor.hasPostponedWork { deliverAfterPolling() }
+        if monitor.admittedSenders != .all { deliverAfterPolling() }
     }
 
     private func deliver(_ item: Incoming) {
