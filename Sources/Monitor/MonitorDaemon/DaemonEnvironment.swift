@@ -42,6 +42,7 @@ package final class DaemonEnvironment: Environment {
     private let dataDirectory: String
     private let isSynced: Bool
     private var writer: StoreWriter?
+    private lazy var diskProbe = DiskProbe(directory: database.path)
     /// Writes the small files of the data directory in order, so that a slow sync does not block the loop.
     private let fileWriter = DispatchQueue(label: "file-writer")
     package var transport: (any MessageTransport)?
@@ -231,6 +232,8 @@ package final class DaemonEnvironment: Environment {
     var writeClock: WriteClock? { writer?.clock }
 
     package var diskActivity: DiskActivity { writeClock?.activity ?? DiskActivity() }
+
+    package func probeDisk() -> DiskActivity? { diskProbe.poll() }
 
     package func corruptStores() -> [String] { RepairFiles(directory: dataDirectory).keptStores }
 

@@ -25,7 +25,9 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
     var writeTime = Duration.zero
     /// If set, only syncs of data take time, and the member can measure them.
     var dataSyncTime: Duration?
-    private(set) var diskActivity = DiskActivity()
+    var diskActivity = DiskActivity()
+    /// The timing of syncs outside the database.
+    var probedDisk: DiskActivity?
 
     init(_ index: Int, of network: TestNetwork) { (self.index, self.network) = (index, network) }
 
@@ -85,6 +87,7 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
     func cancel(_ timer: TimerID) { network.cancel(timer) }
     func randomBytes(_ count: Int) -> [UInt8] { Array(repeating: 7, count: count) }
     func dataStatistics() -> DataStats { DataStats() }
+    func probeDisk() -> DiskActivity? { probedDisk }
     func log(_ level: Int, _ subsystem: LogSubsystem, _ line: @autoclosure () -> String) {}
     func restart(for change: StoreChange) { storeChange = change }
     func shutDown(_ reason: String) { Issue.record("member \(index) failed: \(reason)") }

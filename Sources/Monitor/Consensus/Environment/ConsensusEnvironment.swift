@@ -28,6 +28,9 @@ package protocol ConsensusEnvironment: BasicEnvironment {
     func dataStatistics() -> DataStats
     /// The timing of the store's recent writes.
     var diskActivity: DiskActivity { get }
+    /// Starts a test sync that bypasses the database, unless one is running. Returns the timing of these tests, or nil if they
+    /// are impossible.
+    func probeDisk() -> DiskActivity?
 
     /// Sends a message to a monitor, and connects to it if necessary. An undeliverable message is lost.
     func send(_ message: MessageEnvelope, toMonitor addresses: EntityAddressVector)
@@ -76,6 +79,7 @@ extension ConsensusEnvironment {
     package var repairObstacle: String? { nil }
     package var lacksSpaceToCompact: Bool { false }
     package var diskActivity: DiskActivity { DiskActivity() }
+    package func probeDisk() -> DiskActivity? { nil }
 
     package func restart(for change: StoreChange) {
         shutDown("the store must be replaced (\(change)), which this environment does not support")

@@ -75,8 +75,7 @@ final class SlowDiskFailover: MemberComponent {
             return false
         }
         guard comparison.observe(disk, at: now) else { return false }
-        let isStalled = disk.currentWrite >= member.tunables.silenceTimeout * 3 / 4
-        if let time = isStalled ? disk.currentWrite : comparison.lastingSyncTime, isOutpaced(time, at: now) {
+        if let time = faultTime(of: disk, at: now), isOutpaced(time, at: now) {
             member.permits.request(.slowDisk) { [unowned self] in
                 if !isAway { leave(syncTime: time, at: environment.monotonicTime) }
             }
@@ -89,6 +88,19 @@ final class SlowDiskFailover: MemberComponent {
         // A cluster with few commits would otherwise provide too few syncs.
         if isOutpaced(disk.latestSync, at: now) { testDisk(disk, ifIdleFor: Self.interval) }
         return true
+    }
+
+    /// How long a sync takes if the disk is stalled, or has been slow for long enough.
+    private func faultTime(of disk: DiskActivity, at now: Duration) -> Duration? {
+        var limit = max(disk.currentWrite, comparison.lastingSyncTime ?? .zero)
+        guard isOutpaced(limit, at: now) else { return nil }
+        // Both engines delay writes while their compactions lag. The same load will do that to the peers.
+        if let probe = environment.probeDisk() {
+            limit = probe.wasRecentlySlow ? probe.syncTime : probe.currentWrite
+        }
+        let stall = min(disk.currentWrite, limit)
+        if stall >= member.tunables.silenceTimeout * 3 / 4 { return stall }
+        return comparison.lastingSyncTime.map { min($0, limit) }
     }
 
     /// Whether peers with far shorter syncs can do all the work among themselves.

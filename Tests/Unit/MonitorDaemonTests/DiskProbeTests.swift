@@ -1,0 +1,30 @@
+import Consensus
+import Foundation
+import TestSupport
+import Testing
+
+@testable import MonitorDaemon
+
+@Suite(.timeLimit(.minutes(2))) struct DiskProbeTests {
+    /// Polls until the probe has failed, or has completed two syncs.
+    private func result(in directory: String) async throws -> DiskActivity? {
+        let probe = DiskProbe(directory: directory)
+        while let activity = probe.poll() {
+            if activity.syncCount >= 2 { return activity }
+            try await Task.sleep(for: .milliseconds(5))
+        }
+        return nil
+    }
+
+    @Test func `A probe times its syncs, and leaves no file behind`() async throws {
+        let directory = try TemporaryDirectory()
+        let activity = try #require(try await result(in: directory.path))
+        #expect(activity.latestSync > .zero)
+        #expect(try FileManager.default.contentsOfDirectory(atPath: directory.path).isEmpty)
+        withExtendedLifetime(directory) {}
+    }
+
+    @Test func `A probe that cannot write does not report a fast disk`() async throws {
+        #expect(try await result(in: "\(TemporaryDirectory().path)/missing") == nil)
+    }
+}
