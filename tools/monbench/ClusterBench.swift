@@ -74,7 +74,7 @@ struct ClusterOptions: ParsableArguments {
     /// Runs the load against one cluster, once for each number of clients.
     func measure(_ path: String, _ group: any EventLoopGroup) async throws -> [BenchResult] {
         let cluster = try await credentials.target(path, group)
-        let target = atLeader ? try await Self.leader(of: cluster, group) : cluster
+        let target = atLeader ? try await QuorumTargets(cluster, group).leader : cluster
         var results: [BenchResult] = []
         for number in numbers {
             var clients: [MonClient] = []
@@ -90,24 +90,6 @@ struct ClusterOptions: ParsableArguments {
         }
         try await KeyCleanup.run(target, group)
         return results
-    }
-
-    /// Returns a client configuration that lists only the current leader.
-    private static func leader(
-        of cluster: MonClientConfiguration, _ group: any EventLoopGroup
-    ) async throws -> MonClientConfiguration {
-        let client = try await MonClient.connected(cluster, group)
-        let reply = try await client.command(#"{"prefix":"quorum_status","format":"json"}"#)
-        let monitors = client.monMap?.monitors
-        await client.shutdown()
-        struct Status: Decodable { let quorumLeaderName: String }
-        let name = try reply.decoded(as: Status.self, command: "quorum_status").quorumLeaderName
-        guard let leader = monitors?[name] else {
-            throw BenchError("the leader mon.\(name) is not in the monmap")
-        }
-        var leaderOnly = cluster
-        leaderOnly.monitors = [leader.publicAddresses]
-        return leaderOnly
     }
 
     private func plan(_ clients: Int, commands: Int) -> ClusterLoad.Plan {

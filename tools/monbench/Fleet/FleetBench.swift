@@ -81,8 +81,7 @@ struct FleetBench: AsyncParsableCommand {
             throw unfinished("the setup", fleet)
         }
         if manager { try await FleetManager(in: fleet).report() }
-        let probe = try await MonClient.connected(target, MultiThreadedEventLoopGroup(numberOfThreads: 1))
-        let meter = FleetMeter(fleet: fleet, processes: processes, client: probe)
+        let meter = FleetMeter(fleet: fleet, processes: processes, clients: try await probeClients(target))
         var results: [FleetResult] = []
         show(FleetResult.header)
         for scenario in scenarios where results.allSatisfy(\.settled) {
@@ -92,6 +91,15 @@ struct FleetBench: AsyncParsableCommand {
         }
         if format == .json { print(try jsonText(results)) }
         if let last = results.last, !last.settled { throw unfinished("the scenario \(last.scenario)", fleet) }
+    }
+
+    private func probeClients(_ cluster: MonClientConfiguration) async throws -> [MonClient] {
+        let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+        var clients: [MonClient] = []
+        for member in try await QuorumTargets(cluster, group).members {
+            clients.append(try await MonClient.connected(member, group))
+        }
+        return clients
     }
 
     @MainActor private func play(_ scenario: FleetScenario, _ meter: FleetMeter) async throws -> FleetResult {

@@ -1,5 +1,4 @@
 import Messenger
-import NIOConcurrencyHelpers
 
 /// The cost of one scenario. A figure about processes is that of the monitor with the highest, and absent without `--pid-file`.
 struct FleetResult: Encodable {
@@ -36,23 +35,19 @@ struct FleetResult: Encodable {
 
 /// Measures the monitors during a scenario.
 @MainActor struct FleetMeter {
-    private struct Probe {
-        var electionEpoch: Int
-        var asked: ContinuousClock.Instant?
-        var longestWait = Duration.zero
-    }
-
     let fleet: Fleet
     let processes: [MonitorProcess]
-    /// A client on a thread of its own, which the simulation does not delay.
-    let client: MonClient
+    /// One client per quorum member, on a thread that the simulation does not delay.
+    let clients: [MonClient]
 
     /// - Parameter work: returns whether the cluster has settled.
     func measure(_ scenario: FleetScenario, _ work: () async throws -> Bool) async throws -> FleetResult {
-        let firstElection = try await Self.electionEpoch(client)
-        let probe = NIOLockedValueBox(Probe(electionEpoch: firstElection))
-        let polling = Task.detached { [client] in try await Self.poll(client, probe) }
-        defer { polling.cancel() }
+        let probes = clients.map(StatusProbe.init)
+        var electionEpoch: Int { probes.map(\.electionEpoch).max() ?? 0 }
+        for probe in probes { try await probe.refresh() }
+        let firstElection = electionEpoch
+        let polling = probes.map { probe in Task.detached { try await probe.poll() } }
+        defer { for task in polling { task.cancel() } }
         let resettable = processes.filter { $0.resetPeakMemory() }
         let (cpu, written) = (processes.map(\.cpuMilliseconds), processes.map(\.writtenMegabytes))
         let (epoch, dropped, mapBytes) = (
@@ -60,14 +55,14 @@ struct FleetResult: Encodable {
         )
         let began = ContinuousClock.now
         let settled = try await work()
-        let (now, seen) = (ContinuousClock.now, probe.withLockedValue { $0 })
-        let lastElection = settled ? try await Self.electionEpoch(client) : seen.electionEpoch
+        let (now, longestWait) = (ContinuousClock.now, probes.map(\.longestWait).max() ?? .zero)
+        for probe in probes where settled { try await probe.refresh() }
         return FleetResult(
             scenario: scenario, settled: settled, seconds: (now - began) / .seconds(1),
             epochs: Int(fleet.map.epoch - epoch),
-            elections: (lastElection - firstElection) / 2,
+            elections: (electionEpoch - firstElection) / 2,
             droppedSessions: fleet.network.droppedSessions - dropped,
-            longestWaitSeconds: max(seen.longestWait, now - (seen.asked ?? now)) / .seconds(1),
+            longestWaitSeconds: longestWait / .seconds(1),
             mapMegabytes: Double(fleet.network.mapBytes - mapBytes) / Double(1 << 20),
             cpuSeconds: largestGrowth(of: \.cpuMilliseconds, since: cpu).map { $0 / 1000 },
             peakMegabytes: resettable.compactMap(\.peakMegabytes).max(),
@@ -78,24 +73,5 @@ struct FleetResult: Encodable {
         zip(processes, before).compactMap { process, old in
             old.flatMap { old in figure(process).map { $0 - old } }
         }.max()
-    }
-
-    private nonisolated static func poll(_ client: MonClient, _ probe: NIOLockedValueBox<Probe>) async throws
-    {
-        while true {
-            let asked = ContinuousClock.now
-            probe.withLockedValue { $0.asked = asked }
-            let epoch = try await electionEpoch(client)
-            probe.withLockedValue {
-                $0 = Probe(electionEpoch: epoch, longestWait: max($0.longestWait, .now - asked))
-            }
-            try await Task.sleep(for: .milliseconds(200))
-        }
-    }
-
-    private nonisolated static func electionEpoch(_ client: MonClient) async throws -> Int {
-        struct Status: Decodable { let electionEpoch: UInt32 }
-        let reply = try await client.command(#"{"prefix":"status","format":"json"}"#)
-        return Int(try reply.decoded(as: Status.self, command: "status").electionEpoch)
     }
 }
