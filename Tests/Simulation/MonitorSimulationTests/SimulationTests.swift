@@ -46,8 +46,10 @@ import Testing
         #expect(try Simulation(plan).runPlan() == nil)
     }
 
-    /// A one-way cut, two slow disks behind a slow link, and a crash, slow voters or a cut during a self-repair.
-    @Test(arguments: [(3_401_151, 3), (3_103_730, 5), (3_104_488, 5), (3_900_513, 3), (4_003_500, 5)])
+    /// A one-way cut, two slow disks behind a slow link or a cut, and a crash, slow voters or a cut during a self-repair.
+    @Test(arguments: [
+        (3_401_151, 3), (3_103_730, 5), (3_104_488, 5), (3_900_513, 3), (4_003_500, 5), (4_601_926, 5),
+    ])
     func `reactions to one fault do not prolong another`(seed: UInt64, monitors: Int) throws {
         #expect(
             try Simulation(SimulationPlan(correlatedSeed: seed, monitors: monitors, clients: 1)).runPlan()

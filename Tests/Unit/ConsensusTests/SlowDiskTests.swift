@@ -35,4 +35,31 @@ import Testing
         #expect(try leaves(rank, isStalled: isStalled) { $0 })
         #expect(try leaves(rank, isStalled: isStalled) { _ in nil })
     }
+
+    /// Returns the ranks in the order in which they leave, while the first two of five members take 0.2 s for each sync.
+    private func departures(cut: (from: Int, to: Int)?, isLeaderStalled: Bool = false) throws -> [Int] {
+        let (network, step) = (try TestNetwork(count: 5), Duration.milliseconds(200))
+        network.cut = cut
+        var order: [Int] = []
+        for _ in 0..<(isLeaderStalled ? 6 : 30) {
+            if isLeaderStalled { network[0].diskActivity.currentWrite += step }
+            for rank in isLeaderStalled ? [1] : [0, 1] {
+                network[rank].diskActivity.syncCount += 1
+                network[rank].diskActivity.latestSync = step
+            }
+            network.run(0.2)
+            order += (0..<5).filter { network[$0].member.isAwayForSlowDisk && !order.contains($0) }
+        }
+        return order
+    }
+
+    @Test func `a slow leader leaves only after its equally slow successor`() throws {
+        #expect(try departures(cut: nil).sorted() == [0, 1])
+        // The successor hears too few faster monitors to leave.
+        #expect(try departures(cut: (from: 3, to: 1)) == [])
+    }
+
+    @Test func `a stalled leader leaves although its successor is slow`() throws {
+        #expect(try departures(cut: nil, isLeaderStalled: true) == [0])
+    }
 }

@@ -48,10 +48,17 @@ struct DiskComparison {
 
     /// The peers that have just reported syncs far shorter than `time`.
     func peers(fasterThan time: Duration, at now: Duration) -> Set<Int> {
-        Set(
-            replies.filter {
-                now - $0.value.arrival < Self.replyLifetime && Self.isSlow(time, comparedWith: $0.value.time)
-            }.keys)
+        Set(reports(at: now).filter { Self.isSlow(time, comparedWith: $0.value) }.keys)
+    }
+
+    /// Whether a peer has just reported slow syncs that are not far shorter than `time`.
+    func isPeer(_ rank: Int, asSlowAs time: Duration, at now: Duration) -> Bool {
+        guard let reported = reports(at: now)[rank] else { return false }
+        return reported >= Self.slowSync && !Self.isSlow(time, comparedWith: reported)
+    }
+
+    private func reports(at now: Duration) -> [Int: Duration] {
+        replies.compactMapValues { now - $0.arrival < Self.replyLifetime ? $0.time : nil }
     }
 }
 

@@ -75,7 +75,9 @@ final class SlowDiskFailover: MemberComponent {
             return false
         }
         guard comparison.observe(disk, at: now) else { return false }
-        if let time = faultTime(of: disk, at: now), isOutpaced(time, at: now) {
+        if let time = faultTime(of: disk, at: now), isOutpaced(time, at: now),
+            !hasSlowSuccessor(disk, at: now)
+        {
             member.permits.request(.slowDisk) { [unowned self] in
                 if !isAway { leave(syncTime: time, at: environment.monotonicTime) }
             }
@@ -107,6 +109,15 @@ final class SlowDiskFailover: MemberComponent {
     private func isOutpaced(_ time: Duration, at now: Duration) -> Bool {
         let faster = comparison.peers(fasterThan: time, at: now)
         return faster.count >= monmap.majority && member.permits.canSpare(member.rank, of: faster)
+    }
+
+    /// Whether this monitor leads, still completes syncs, and would be succeeded by a monitor that is about as slow. That
+    /// would cost an election and gain nothing, so the successor leaves first, if it can.
+    private func hasSlowSuccessor(_ disk: DiskActivity, at now: Duration) -> Bool {
+        guard member.isLeader, disk.wasRecentlySlow, let successor = member.elector.successor else {
+            return false
+        }
+        return comparison.isPeer(successor, asSlowAs: disk.syncTime, at: now)
     }
 
     private func leave(syncTime: Duration, at now: Duration) {
