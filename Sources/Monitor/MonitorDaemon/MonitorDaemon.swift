@@ -19,7 +19,7 @@ package final class MonitorDaemon: @unchecked Sendable {
     private let group: MultiThreadedEventLoopGroup
     /// A separate thread for unauthenticated peers, so that a flood of them cannot occupy the monitor's
     /// thread.
-    private let unauthenticatedGroup = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+    private let unauthenticatedGroup: MultiThreadedEventLoopGroup
     let loop: any EventLoop
     let log: FileLog
     let daemonStore: DaemonStore
@@ -49,9 +49,12 @@ package final class MonitorDaemon: @unchecked Sendable {
         self.returns = returns
         var configuration = configuration
         self.log = log
-        group = MultiThreadedEventLoopGroup(numberOfThreads: Self.loops(configuration.options))
-        loop = group.next()
+        let loops = Self.loops(configuration.options)
         descriptors = .raise()
+        try descriptors.requireRoom(forEventLoops: loops + 1)
+        group = MultiThreadedEventLoopGroup(numberOfThreads: loops)
+        unauthenticatedGroup = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+        loop = group.next()
         let steps = StartSteps(configuration: configuration)
         try steps.requireOptions()
         if case .none = handover {

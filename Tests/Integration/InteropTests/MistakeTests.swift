@@ -32,6 +32,18 @@ struct MistakeTests {
         }
     }
 
+    @Test(arguments: [(12, 2), (64, 24)])
+    func `a monitor reports a limit of open files that is too low for its threads`(limit: Int, threads: Int)
+        throws
+    {
+        let directory = try TemporaryDirectory()
+        let script =
+            #"ulimit -n \#(limit); exec "$0" -c /dev/null -i a -d --mon-data "$1" --ms-async-op-threads \#(threads)"#
+        let result = try Program.run(
+            "/bin/sh", ["-c", script, Program.built("swift-ceph-mon"), directory.path])
+        #expect(result.status == 1 && result.errorText.contains("ulimit"), "\(result.errorText)")
+    }
+
     @Test func `mistakes in starting a monitor get errors that give the fix`() throws {
         let cluster = try OwnCluster()
         let (conf, directory) = (cluster.configuration, cluster.directory.path)

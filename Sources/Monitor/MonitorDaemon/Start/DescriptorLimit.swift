@@ -13,6 +13,15 @@ struct DescriptorLimit {
         DescriptorLimit(total: OpenFileLimit.raise(to: OpenFileLimit.highest) ?? 1024)
     }
 
+    /// NIO traps if it cannot open the three descriptors of an event loop. The store, the log and the listening sockets need
+    /// more than another 16.
+    func requireRoom(forEventLoops loops: Int) throws {
+        guard total < 3 * loops + 16 else { return }
+        throw UsageError(
+            "the limit of \(total) open files is too low for a monitor; raise it to 1024 or more (ulimit -Hn)"
+        )
+    }
+
     /// The socket limits: half of the descriptors for authenticated peers, less than a quarter for
     /// unauthenticated ones.
     var sockets: SocketLimits {
