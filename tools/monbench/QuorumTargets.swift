@@ -1,3 +1,4 @@
+import CephCluster
 import Messenger
 import NIOCore
 
@@ -14,15 +15,22 @@ struct QuorumTargets {
     init(_ cluster: MonClientConfiguration, _ group: any EventLoopGroup) async throws {
         let client = try await MonClient.connected(cluster, group)
         let reply = try await client.command(#"{"prefix":"quorum_status","format":"json"}"#)
-        let monitors = client.monMap?.monitors
+        let monmap = client.monMap
         await client.shutdown()
-        func target(_ name: String) throws -> MonClientConfiguration {
-            guard let monitor = monitors?[name] else { throw BenchError("mon.\(name) is not in the monmap") }
-            var target = cluster
-            target.monitors = [monitor.publicAddresses]
-            return target
-        }
         let status = try reply.decoded(as: Status.self, command: "quorum_status")
-        (leader, members) = (try target(status.quorumLeaderName), try status.quorumNames.map(target))
+        leader = try cluster.limited(to: status.quorumLeaderName, of: monmap)
+        members = try status.quorumNames.map { try cluster.limited(to: $0, of: monmap) }
+    }
+}
+
+extension MonClientConfiguration {
+    /// A copy that lists only the named monitor.
+    func limited(to name: String, of monmap: MonMap?) throws -> MonClientConfiguration {
+        guard let monitor = monmap?.monitors[name] else {
+            throw BenchError("mon.\(name) is not in the monmap")
+        }
+        var copy = self
+        copy.monitors = [monitor.publicAddresses]
+        return copy
     }
 }

@@ -33,13 +33,11 @@ struct TraceBench: AsyncParsableCommand {
 
     func run() async throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
-        var target = try await credentials.target(conf, group)
+        let target = try await credentials.target(conf, group)
         let first = try await MonClient.connected(target, group)
-        let member = first.monMap?.monitors[monitor]
+        let monmap = first.monMap
         await first.shutdown()
-        guard let member else { throw BenchError("mon.\(monitor) is not in the monmap") }
-        target.monitors = [member.publicAddresses]
-        let client = try await MonClient.connected(target, group)
+        let client = try await MonClient.connected(target.limited(to: monitor, of: monmap), group)
         let (key, end) = (#""key":"monbench/trace/\#(monitor)""#, ContinuousClock.now + .seconds(seconds))
         while ContinuousClock.now < end {
             let began = Date().timeIntervalSince1970
