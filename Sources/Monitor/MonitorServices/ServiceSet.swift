@@ -28,14 +28,16 @@ package final class ServiceSet {
     package private(set) lazy var managers: MgrService = MgrService(
         context: context,
         .init(
-            blocklist: osdMaps, osdCount: { [osdMaps] in osdMaps.map.osdCount },
+            blocklist: osdMaps, osdCount: { [osdMaps] in osdMaps.committed.osdCount },
             sessions: { [sessions] in sessions.inOrder },
             health: { [unowned self] in health.report }, dumpStatus: observations.dumpStatus))
     package private(set) lazy var managerStats = MgrStatService(
-        context: context, osdMap: { [osdMaps] in osdMaps.map },
+        context: context, osdMap: { [osdMaps] in osdMaps.committed },
         activeManager: { [managers] in managers.map.activeGID })
-    package private(set) lazy var pgMaps = PGMapService(context: context) { [osdMaps] in osdMaps.map }
-    package private(set) lazy var log = LogService(context: context) { [osdMaps] in Int(osdMaps.map.maxOSD) }
+    package private(set) lazy var pgMaps = PGMapService(context: context) { [osdMaps] in osdMaps.committed }
+    package private(set) lazy var log = LogService(context: context) { [osdMaps] in
+        Int(osdMaps.committed.maxOSD)
+    }
     package private(set) lazy var config = ConfigService(
         context: context, keys: keyValues, crush: { [osdMaps] in osdMaps.facts },
         managerModules: { [managers] in managers.map.availableModules })
@@ -45,7 +47,7 @@ package final class ServiceSet {
             observations: observations,
             sources: { [unowned self] in all.map { ($0.name, $0.healthChecks) } },
             checkStaleStore: { [osdMaps] in osdMaps.storeGuard.addHealthCheck(&$0) },
-            crush: { [osdMaps] in osdMaps.map.crush },
+            crush: { [osdMaps] in osdMaps.committed.crush },
             daemonsByVersion: { [unowned self] in daemonsByVersion() }))
     private lazy var stretchCommands = StretchCommands(monMaps: monMaps, osdMaps: osdMaps)
 

@@ -42,7 +42,7 @@ final class SimulatedOSD {
             lastHeard[peer.number] = now
         }
         guard let process = sites.monitor(ofSite: site) else { return }
-        let map = process.monitor.services.osdMaps.map
+        let map = process.monitor.services.osdMaps.committed
         guard map.isUp(number) else { return send(boot(map), process) }
         for peer in sites.osds where peer !== self && map.isUp(peer.number) {
             let silence = now - (lastHeard[peer.number] ?? now)

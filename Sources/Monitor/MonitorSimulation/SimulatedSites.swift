@@ -49,7 +49,7 @@ final class SimulatedSites {
     }
 
     /// The leader's osdmap.
-    var map: OSDMap? { leader?.monitor.services.osdMaps.map }
+    var map: OSDMap? { leader?.monitor.services.osdMaps.committed }
 
     private func heartbeat() {
         guard !isStopped else { return }

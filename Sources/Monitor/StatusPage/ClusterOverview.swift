@@ -31,7 +31,7 @@ package struct ClusterOverview {
     ///   - events: the picture of the current log; nil to build it here.
     package init(of monitor: Monitor, osds: OSDPicture? = nil, events: EventPicture? = nil) {
         self.monitor = monitor
-        self.osds = osds ?? OSDPicture(monitor.services.osdMaps.map)
+        self.osds = osds ?? OSDPicture(monitor.services.osdMaps.committed)
         self.events = events ?? EventPicture(monitor.services.log)
     }
 
@@ -128,7 +128,7 @@ package struct ClusterOverview {
     }
 
     private func dumpPools(to page: inout CephFormatter) {
-        let map = monitor.services.osdMaps.map
+        let map = monitor.services.osdMaps.committed
         page.array("pools") { list in
             for (id, pool) in map.pools {
                 list.object("pool") {

@@ -31,17 +31,17 @@ package final class BootedOSDs<Host: SteppedMonitor> {
 
     /// Puts every OSD on a host of its own.
     private func place(_ osds: Int32) throws {
-        let service = monitor.services.osdMaps
-        var crush = try service.pendingCrush()
+        var crush = map.crush
         for osd in 0..<osds {
             try crush.insertItem(
                 osd, weight: 1, name: "osd.\(osd)", at: ["root": "default", "host": "host\(osd)"])
         }
-        service.setPendingCrush(crush)
+        let bytes = CephEncoder.encode(crush, features: features)
+        try #require(try monitor.ask("osd setcrushmap", input: bytes).code == 0)
         _ = try monitor.ask("osd set", ["key": .string("nobackfill")])
     }
 
-    package var map: OSDMap { monitor.services.osdMaps.map }
+    package var map: OSDMap { monitor.services.osdMaps.committed }
 
     package static func uuid(_ osd: Int32) -> CephUUID { CephUUID(high: 0x11, low: UInt64(osd) + 1) }
 

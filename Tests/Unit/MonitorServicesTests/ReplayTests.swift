@@ -120,7 +120,7 @@ import Testing
         }
         for name in ["m", "d"] {
             _ = try pair.replay {
-                CephEncoder.encode($0.service.map, level: .tentacle)
+                CephEncoder.encode($0.service.committed, level: .tentacle)
             } after: {
                 try $0.run("osd pool create", ["pool": .string(name), "pg_num": .int(1)])
             }
@@ -131,16 +131,16 @@ import Testing
     @Test func `new pools and OSDs are replayed`() throws {
         let pair = try osdMaps()
         _ = try pair.replay {
-            CephEncoder.encode($0.service.map, level: .tentacle)
+            CephEncoder.encode($0.service.committed, level: .tentacle)
         } after: {
             try $0.run("osd new", ["uuid": .string("\(OSDCluster.uuid(0))")])
         }
-        let map = pair.peon.service.map
+        let map = pair.peon.service.committed
         #expect(map.epoch == 4 && map.pool(named: "d") == 2 && map.exists(0))
     }
 
     @Test func `a file system waits for the osdmap, tags its pools, and is replayed`() throws {
-        others.map = try osdMaps().peon.service.map
+        others.committed = try osdMaps().peon.service.committed
         let pair = try Replicas { MDSMapService(context: $0, osdMaps: others) }
         let arguments: [String: CommandValue] = ["fs_name": "f", "metadata": "m", "data": "d"]
         others.isWriteable = false
@@ -150,7 +150,7 @@ import Testing
         others.isWriteable = true
         let map = try pair.replay(\.service.map) { try $0.run("fs new", arguments) }
         #expect(map.usesPool(1) && map.usesPool(2))
-        #expect(others.changes == ["2 has data of f", "1 has metadata of f", "propose"])
+        #expect(others.changes == ["2 has data of f", "1 has metadata of f"])
     }
 
     @Test func `a failed manager is blocklisted, and its failure is replayed`() throws {
@@ -171,7 +171,7 @@ import Testing
         }
         let map = try pair.replay(\.service.map) { try $0.run("mgr fail", ["who": "x"]) }
         #expect(map.activeGID == 0 && map.lastFailureOSDEpoch == 9)
-        #expect(others.changes == ["blocklist \(addresses)", "propose"])
+        #expect(others.changes == ["blocklist \(addresses)"])
     }
 
     @Test func `only the active manager's report is replayed`() throws {

@@ -50,10 +50,10 @@ import Testing
     {
         let (monitor, environment) = try StubMonitor.newCluster()
         _ = try monitor.ask("osd set", ["key": "noout"])
-        let (time, epoch) = (environment.monotonicTime, monitor.services.osdMaps.map.epoch)
+        let (time, epoch) = (environment.monotonicTime, monitor.services.osdMaps.committed.epoch)
         for key in ["noin", "noup", "nodown"] { _ = try monitor.ask("osd set", ["key": .string(key)]) }
         #expect(environment.monotonicTime == time)
-        #expect(monitor.services.osdMaps.map.epoch == epoch + 3)
+        #expect(monitor.services.osdMaps.committed.epoch == epoch + 3)
         let session = Session(connection: ConnectionID(1), name: EntityName(.client, 1))
         session.caps = .allowAll
         var answers = 0
@@ -65,6 +65,6 @@ import Testing
         try environment.completeWrites()
         #expect(answers == 3 && environment.monotonicTime == time)
         // The first command is already being committed when the others arrive.
-        #expect(monitor.services.osdMaps.map.epoch == epoch + 5)
+        #expect(monitor.services.osdMaps.committed.epoch == epoch + 5)
     }
 }

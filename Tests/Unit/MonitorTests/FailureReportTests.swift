@@ -18,7 +18,7 @@ import Testing
         let rank: Int
         private(set) var osds: [Session] = []
         var monitor: Monitor { quorum.monitors[rank] }
-        var map: OSDMap { monitor.services.osdMaps.map }
+        var map: OSDMap { monitor.services.osdMaps.committed }
 
         init(osdsAt rank: Int) throws {
             quorum = try SteppedQuorum(settings: ["osd_heartbeat_grace": "60"])

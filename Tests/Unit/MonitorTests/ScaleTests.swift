@@ -3,6 +3,7 @@ import CephEncoding
 import CephMessages
 import CephPlacement
 import MonitorHarness
+import TestClusters
 import Testing
 
 @testable import CephCommands
@@ -42,16 +43,20 @@ import Testing
     @Test(arguments: [1100, 11_000] as [UInt32])
     func `the monitor's thread maps only the PGs whose upmaps an OSD invalidates`(count: UInt32) throws {
         try #require(try world.monitor.ask("osd pool create", ["pool": "p", "pg_num": .int(8)]).code == 0)
-        service.withPendingPool(1) { ($0.pgNum, $0.pgNumPending, $0.pgpNum) = (count, count, 1) }
+        service.edit { draft, next in
+            draft.withPool(1, of: next) { ($0.pgNum, $0.pgNumPending, $0.pgpNum) = (count, count, 1) }
+        }
         try commitPending()
         // With a pgp_num of 1, all PGs have the same two OSDs.
         let raw = world.map.placement(of: PGID(pool: 1, seed: 0)).raw
         let spare = 3 - raw[0] - raw[1]
         for seed in 5..<count {
-            service.pending.setUpmap(of: PGID(pool: 1, seed: seed), to: [raw[1], raw[0]])
+            service.edit { draft, _ in draft.setUpmap(of: PGID(pool: 1, seed: seed), to: [raw[1], raw[0]]) }
         }
         for seed: UInt32 in 0..<5 {
-            service.pending.setUpmapItems(of: PGID(pool: 1, seed: seed), to: [Pair(raw[1], spare)])
+            service.edit { draft, _ in
+                draft.setUpmapItems(of: PGID(pool: 1, seed: seed), to: [Pair(raw[1], spare)])
+            }
         }
         try commitPending()
         try #require(world.map.upmapCount == count)
@@ -60,11 +65,27 @@ import Testing
         #expect(service.overrides.inlineChecks == 5)
     }
 
+    @Test func `a command costs no more late in a round than early in it`() throws {
+        let client = client()
+        func cost(of numbers: Range<Int>) -> Duration {
+            let began = CPUTime.ofThread
+            for number in numbers { send(RoundCommands.blocklist("add", number), from: client) }
+            return CPUTime.ofThread - began
+        }
+        world.monitor.turn {
+            let early = cost(of: 1..<100)
+            _ = cost(of: 100..<900)
+            #expect(cost(of: 900..<999) < early * 3)
+        }
+    }
+
     @Test(arguments: [3, 30])
     func `an OSD that lacks many maps is queued few bytes while the sockets are full`(epochs: Int) throws {
         let first = world.map.epoch + 1
         for _ in 0..<epochs {
-            service.pending.setProfile("large", ["text": String(repeating: "x", count: 10_000)])
+            service.edit { draft, _ in
+                draft.setProfile("large", ["text": String(repeating: "x", count: 10_000)])
+            }
             try commitPending()
         }
         world.environment.unsentBytes = 100 << 20
@@ -164,9 +185,11 @@ import Testing
         var crush = try CrushMap(text: LargeCrush(osds: 200).text)
         crush.createChooseArgs(CrushChooseArgs.defaultIndex, positions: 1)
         for osd: Int32 in 3..<200 {
-            service.pending.addOSD(osd, uuid: CephUUID(high: 7, low: UInt64(osd)), to: world.map)
+            service.edit { draft, next in
+                draft.addOSD(osd, uuid: CephUUID(high: 7, low: UInt64(osd)), to: next)
+            }
         }
-        service.setPendingCrush(crush)
+        service.edit { draft, _ in draft.setCrush(crush) }
         try commitPending()
         func cost(_ command: String) throws -> Duration {
             let began = CPUTime.ofThread

@@ -113,7 +113,7 @@ import Testing
                 .compactMap { $0.message.body as? MOSDMap }.flatMap { Array($0.incrementalMaps.keys) }
         }
         for key in ["noout", "noin", "noup"] { _ = try monitor.ask("osd set", ["key": .string(key)]) }
-        let newest = monitor.services.osdMaps.map.epoch
+        let newest = monitor.services.osdMaps.committed.epoch
         #expect(try epochs(from: UInt64(newest)) == [newest])
         #expect(try epochs(from: UInt64(newest) - 2) == [newest - 2, newest - 1, newest])
         #expect(try epochs(from: UInt64(newest) + 1).isEmpty)

@@ -111,12 +111,12 @@ import Testing
         )
         try play("current", on: running)
         try play("stale", on: synced)
-        try #require(synced.osdMaps.map.epoch == running.osdMaps.map.epoch)
+        try #require(synced.osdMaps.committed.epoch == running.osdMaps.committed.epoch)
         let expected = try running.osdMaps.publisher.buildLatestFullMap().maps
         try #require(try synced.osdMaps.publisher.buildLatestFullMap().maps != expected)
         try sync(synced, from: running.environment)
-        #expect(synced.osdMaps.map.pool(named: "current") != nil)
-        #expect(synced.osdMaps.map.pool(named: "stale") == nil)
+        #expect(synced.osdMaps.committed.pool(named: "current") != nil)
+        #expect(synced.osdMaps.committed.pool(named: "stale") == nil)
         #expect(try synced.osdMaps.publisher.buildLatestFullMap().maps == expected)
     }
 

@@ -169,6 +169,14 @@ extension CrushMap: CephRecord {
 }
 
 extension CrushMap {
+    /// An edited map with the corrections that decoding makes.
+    package var normalized: CrushMap {
+        var crush = self
+        crush.repairChooseArgs()
+        crush.finalize()
+        return crush
+    }
+
     /// Drops the arguments of buckets that no longer exist or are not straw2, and resizes weight sets to
     /// match their buckets (`CrushWrapper::update_choose_args`). Some old releases wrote such maps.
     /// - Parameter limit: the maximum number of weights to allocate, as a defence against hostile maps.

@@ -16,6 +16,12 @@ extension OSDMap {
     /// Advances this map to the next epoch (`OSDMap::apply_incremental`).
     /// - Throws: ``OSDMapApplyError``, in which case the map is unchanged.
     public mutating func apply(_ incremental: Incremental) throws(OSDMapApplyError) {
+        try apply(incremental, decodedCrush: nil)
+    }
+
+    /// - Parameter decodedCrush: the incremental's CRUSH map, if the caller has decoded it.
+    package mutating func apply(_ incremental: Incremental, decodedCrush: CrushMap?) throws(OSDMapApplyError)
+    {
         if incremental.epoch != 1 && incremental.fsid != fsid {
             throw .otherCluster(incremental.fsid)
         }
@@ -32,9 +38,15 @@ extension OSDMap {
             return
         }
         try checkOSDs(of: incremental)
-        let newCrush = try incremental.decodedCrush()
+        var newCrush = decodedCrush
+        if newCrush == nil { newCrush = try incremental.decodedCrush() }
         if incremental.epoch == 1 { fsid = incremental.fsid }
         epoch = incremental.epoch
+        amend(by: incremental, crush: newCrush)
+    }
+
+    /// Applies changes that pass ``checkOSDs(of:)`` as a part of this map's epoch.
+    package mutating func amend(by incremental: Incremental, crush newCrush: CrushMap?) {
         modified = incremental.modified
         crc = nil
         verifiedCRC = nil
@@ -52,7 +64,7 @@ extension OSDMap {
     }
 
     /// Checks that every OSD in the incremental is within the map's arrays.
-    private func checkOSDs(of incremental: Incremental) throws(OSDMapApplyError) {
+    package func checkOSDs(of incremental: Incremental) throws(OSDMapApplyError) {
         guard incremental.newMaxOSD <= Self.osdLimit else { throw .tooManyOSDs(incremental.newMaxOSD) }
         let limit = incremental.newMaxOSD >= 0 ? incremental.newMaxOSD : osdNumbers.upperBound
         let lists: [[Int32]] = [
@@ -85,7 +97,7 @@ extension OSDMap {
         if !incremental.newLastInChange.isZero { lastInChange = incremental.newLastInChange }
     }
 
-    private mutating func applyPools(_ incremental: Incremental) {
+    mutating func applyPools(_ incremental: Incremental) {
         for (number, pool) in incremental.newPools {
             pools[number] = pool
             pools[number]?.lastChange = epoch
@@ -249,9 +261,13 @@ extension Error {
 }
 
 extension CephMap {
-    /// Sets entries, and removes those whose new value is nil. Each single insertion would move all later entries.
+    /// Sets entries, and removes those whose new value is nil.
     fileprivate mutating func update(_ changes: CephMap<Key, Value?>) {
-        guard !changes.isEmpty else { return }
+        // An insertion moves the later entries, which is dozens of times faster than copying them once.
+        guard changes.count > 32 else {
+            for (key, value) in changes { self[key] = value }
+            return
+        }
         var (merged, next) = ([Element](), 0)
         merged.reserveCapacity(count + changes.count)
         for (key, value) in changes {

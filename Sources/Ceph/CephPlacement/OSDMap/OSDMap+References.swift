@@ -1,6 +1,20 @@
 import CephEncoding
 
 extension OSDMap {
+    /// The references of pools that changes would break.
+    /// - Parameter crush: the CRUSH map after the changes; nil if it stays.
+    package func poolReferences(brokenBy changes: Incremental, crush newCrush: CrushMap?) -> [String] {
+        var changed = OSDMap()
+        changed.pools = pools
+        changed.poolNames = poolNames
+        changed.erasureCodeProfiles = erasureCodeProfiles
+        changed.crush = newCrush ?? crush
+        changed.applyPools(changes)
+        let broken = changed.brokenPoolReferences
+        let known = broken.isEmpty ? [] : Set(brokenPoolReferences)
+        return broken.filter { !known.contains($0) }
+    }
+
     /// One description for each broken reference. Pools are named by id, so that renaming a pool does not make a
     /// known fault look new.
     package var brokenPoolReferences: [String] {
@@ -42,5 +56,4 @@ extension OSDMap {
         }
         return broken
     }
-
 }

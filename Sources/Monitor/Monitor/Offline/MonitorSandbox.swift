@@ -135,8 +135,10 @@ package final class MonitorSandbox {
     package func boot(_ osds: [Int32]) throws {
         let service = monitor.services.osdMaps
         try commit {
-            for osd in osds { OSDBootHandler(service: service).simulateBoot(of: osd) }
-            service.proposeNow()
+            service.changeUnasked {
+                for osd in osds { OSDBootHandler(service: service).simulateBoot(of: osd) }
+                return true
+            }
         }
     }
 
@@ -151,7 +153,7 @@ package final class MonitorSandbox {
         // The extra day outlasts the grace that laggy OSDs get.
         let interval = min(max(service.settings.downOutInterval, 0), 1 << 24) + 86400
         environment.now = environment.now.advanced(by: .seconds(interval))
-        try commit { if service.timeouts.markDownOSDsOut(after: .seconds(interval)) { service.proposeNow() } }
+        try commit { service.changeUnasked { service.timeouts.markDownOSDsOut(after: .seconds(interval)) } }
     }
 
     private func commit(_ change: () -> Void) throws {

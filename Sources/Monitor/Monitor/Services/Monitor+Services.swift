@@ -8,7 +8,7 @@ extension Monitor: MonitorSettings {
     /// All commands that a monitor handles.
     static let allCommands: [Command] = MonitorCommands.all + ServiceSet.commands
 
-    package var osdMap: OSDMap { services.osdMaps.map }
+    package var osdMap: OSDMap { services.osdMaps.committed }
     package var fsMap: FSMap { services.fileSystems.map }
     package var mgrMap: MgrMap { services.managers.map }
     package var digest: PGMapDigest { services.digest }

@@ -53,26 +53,21 @@ final class ServiceProposer: MonitorComponent {
         for (service, changes) in proposals where monitor.state != .shutdown { service.propose(changes) }
     }
 
-    /// Discards a service's changes that cannot be committed, together with the changes that the same
-    /// requests made to other services. A single request is refused. Several requests are retried in one
-    /// round each, so that only the request at fault is refused.
+    /// Guards against bugs: discards a service's changes that cannot be committed, and all changes that must be committed with
+    /// them. A single request is refused. Several requests are retried in one round each, so that only the request at fault is refused.
     /// - Returns: the services whose changes were discarded.
     private func reject(_ service: any PaxosService, _ error: any Error) -> [any PaxosService] {
         guard service.lastCommitted > 0 else {
             monitor.fail("service \(service.name) cannot create its initial state: \(error)")
             return monitor.services.all
         }
-        var (rejected, requests) = ([service], service.changers)
-        while let other = monitor.services.all.first(where: { other in
-            !rejected.contains { $0 === other }
-                && other.changers.contains { changer in requests.contains { $0 === changer } }
-        }) {
-            rejected.append(other)
-            for changer in other.changers where !requests.contains(where: { $0 === changer }) {
-                requests.append(changer)
-            }
-        }
-        environment.log(0, .mon, "service \(service.name): discarding its pending changes: \(error)")
+        let rejected = service.isJoint ? monitor.services.all.filter(\.isJoint) : [service]
+        var seen: Set<ObjectIdentifier> = []
+        let requests = rejected.flatMap(\.changers).filter { seen.insert(ObjectIdentifier($0)).inserted }
+        let names = rejected.map(\.name).joined(separator: ", ")
+        let report =
+            "discarding the pending changes of \(names), because \(service.name) cannot be proposed: \(error)"
+        environment.log(0, .mon, report)
         for request in requests {
             environment.log(
                 0, .mon, "  \(request.session.authName) requested one of them: \(request.message)")
@@ -85,6 +80,7 @@ final class ServiceProposer: MonitorComponent {
                         .invalid, "refused, because the resulting map could not be decoded: \(error)"))
         }
         for service in rejected { service.forgetChanges(thenAlone: requests.count > 1 ? requests.count : 0) }
+        monitor.clusterLog(.error, report)
         return rejected
     }
 }

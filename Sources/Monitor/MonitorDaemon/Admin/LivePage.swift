@@ -38,7 +38,7 @@ final class LivePage {
         let now = NIODeadline.now()
         if let made, now - made.time < .seconds(1) { return made.data }
         probeAbsentMonitors(now)
-        let map = monitor.services.osdMaps.map
+        let map = monitor.services.osdMaps.committed
         if osds?.epoch != map.epoch { osds = OSDPicture(map) }
         let log = monitor.services.log
         if events?.version != log.lastCommitted { events = EventPicture(log, after: events) }

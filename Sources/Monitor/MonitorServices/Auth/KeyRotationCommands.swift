@@ -63,7 +63,7 @@ struct KeyRotationCommands: AuthCommands {
         try service.add(KeyServerData.Incremental(update))
         // The new epoch makes daemons fetch the new keys, whose ids restart at 1.
         monMaps.pending.ciphers.epoch = UInt32(clamping: service.lastCommitted + 1)
-        monMaps.proposeNow()
+        service.proposeTogether(with: monMaps)
     }
 }
 

@@ -38,6 +38,7 @@ extension PaxosService {
     /// - Parameter rounds: how many of the next rounds are limited to one request each.
     package func forgetChanges(thenAlone rounds: Int) {
         singleRounds = rounds
+        isJoint = false
         isProposalDue = false
         cancelProposalTimer()
         (marks, changers) = ([], [])
@@ -46,6 +47,7 @@ extension PaxosService {
         } catch {
             return context.emit(.fail("service \(name): \(error)"))
         }
+        didDiscardChanges()
         for action in waitingForFinishedProposal.takeAll() + waitingForCommit.takeAll() { action(.again) }
     }
 
@@ -55,6 +57,7 @@ extension PaxosService {
         let (marks, requests) = (marks, changers.count)
         (hasPending, changers, self.marks) = (false, [], [])
         singleRounds = max(singleRounds - 1, 0)
+        isJoint = false
         guard !changes.isEmpty else {
             if lastCommitted == 0 {
                 return context.emit(.fail("service \(name) has no initial state to propose"))

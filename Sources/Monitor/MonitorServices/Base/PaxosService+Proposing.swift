@@ -13,6 +13,7 @@ extension PaxosService {
     package func restart() {
         cancelProposalTimer()
         isProposalDue = false
+        isJoint = false
         isProposing = false
         hasPending = false
         (isTickDue, isTickWaiting) = (false, false)
@@ -100,7 +101,7 @@ extension PaxosService {
     }
 
     /// Proposes the pending changes within `delay`.
-    func propose(after delay: Duration) {
+    private func propose(after delay: Duration) {
         guard delay > .zero else { return markProposalDue() }
         // An urgent change does not wait for the timer of an earlier one.
         let due = environment.monotonicTime + delay
@@ -117,6 +118,11 @@ extension PaxosService {
     package func proposeNow() {
         noteChanger()
         markProposalDue()
+    }
+
+    package func proposeJointly() {
+        isJoint = true
+        proposeNow()
     }
 
     private func markProposalDue() {

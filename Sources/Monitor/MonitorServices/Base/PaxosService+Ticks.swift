@@ -16,9 +16,9 @@ extension PaxosService {
         trimIfDueOnTick()
     }
 
-    /// Repeats the tick when `other` becomes writeable. For ticks that also change a second service.
+    /// Repeats the tick when `other` becomes writeable, unless it is now. For ticks that also change a second service.
     func repeatTick(whenWriteable other: any WriteableService) {
-        guard !isTickWaiting else { return }
+        guard !isTickWaiting, !other.isWriteable else { return }
         isTickWaiting = true
         other.whenWriteable { [self] reason in
             isTickWaiting = false

@@ -76,6 +76,8 @@ package protocol PaxosService: ServiceState, WriteableService {
     func onActive()
     /// Called when the monitor leaves the quorum (`on_restart`).
     func onRestart()
+    /// Called when the leader has discarded a pending state that could not be proposed.
+    func didDiscardChanges()
     /// Drops the times of beacons, because another leader may have received newer ones.
     func forgetBeacons()
     func onShutdown()
@@ -140,6 +142,7 @@ extension PaxosService {
     package func encodeTrimExtra(into transaction: inout StoreTransaction, first: UInt64) throws {}
     package func onActive() {}
     package func onRestart() {}
+    package func didDiscardChanges() {}
     package func forgetBeacons() {}
     package func onShutdown() {}
     package func tick() {}

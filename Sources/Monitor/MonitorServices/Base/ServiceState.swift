@@ -21,6 +21,8 @@ open class ServiceState {
     package internal(set) var isProposing = false
     var proposalTimer: (id: TimerID, due: Duration)?
     var isProposalDue = false
+    /// Whether the pending state must be committed together with that of another service.
+    package internal(set) var isJoint = false
     var pace = VersionPace()
     var expected = ExpectedRequests()
     var waitingForFinishedProposal = Waiters()

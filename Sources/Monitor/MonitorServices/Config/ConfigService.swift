@@ -177,8 +177,7 @@ package final class ConfigService: ServiceState, PaxosService {
                 keys.erase(ConfigMap.keyPrefix + key)
             }
         }
-        keys.proposeNow()
-        proposeNow()
+        proposeTogether(with: keys)
     }
 
     package func tick() {

@@ -8,7 +8,7 @@ package enum UnsupportedRelease {
 
     /// The versions of such releases that daemons run.
     package static func versions(in services: ServiceSet) -> [String] {
-        let map = services.osdMaps.map
+        let map = services.osdMaps.committed
         // Other checks report unreadable metadata.
         let others = [services.monitorCensus, services.managers.census, services.fileSystems.census].flatMap {
             (try? $0())?.daemons ?? []

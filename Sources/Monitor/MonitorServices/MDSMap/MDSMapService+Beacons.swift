@@ -101,7 +101,6 @@ extension MDSMapService {
             while let existing = pending.info(named: beacon.name), existing.globalID != beacon.globalID {
                 context.clusterLog(.info, "\(existing.humanName) restarted")
                 failDaemon(existing.globalID)
-                osdMaps.proposeNow()
             }
         }
         if !pending.roles.contains(beacon.globalID) {
@@ -152,7 +151,6 @@ extension MDSMapService {
 
     private func evict(_ gid: UInt64) -> Bool {
         failDaemon(gid)
-        osdMaps.proposeNow()
         return false
     }
 
@@ -176,7 +174,6 @@ extension MDSMapService {
         environment.log(0, .mon, "marking rank \(info.rank) damaged")
         let epoch = blocklist(holder)
         if let follower = map.standbyReplay(ofRank: info.rank) { failDaemon(follower.globalID) }
-        osdMaps.proposeNow()
         pending.markDamaged(holder.globalID, blocklistEpoch: epoch)
     }
 

@@ -7,32 +7,19 @@ extension MDSMapService {
     package func tick() {
         guard context.quorum.isLeader, isWriteable else { return }
         // Replacing an MDS blocklists it.
-        if !osdMaps.isWriteable { repeatTick(whenWriteable: osdMaps) }
-        var work = TickWork()
-        if pending.wantStandbys() { work.isChanged = true }
-        checkBeacons(&work)
-        checkAffinity(&work)
-        for fscid in pending.filesystems.keys where resize(fscid) { work.isChanged = true }
-        for fscid in pending.filesystems.keys where promoteStandbys(in: fscid) { work.isChanged = true }
-        if work.changesOSDMap { osdMaps.proposeNow() }
-        if work.isChanged { proposeNow() }
-    }
-
-    /// The changes that a tick has made.
-    private struct TickWork {
-        var isChanged = false
-        var changesOSDMap = false
-
-        mutating func note(_ dropped: (isGone: Bool, changesOSDMap: Bool)) {
-            isChanged = isChanged || dropped.isGone
-            changesOSDMap = changesOSDMap || dropped.changesOSDMap
-        }
+        repeatTick(whenWriteable: osdMaps)
+        var isChanged = pending.wantStandbys()
+        checkBeacons(&isChanged)
+        checkAffinity(&isChanged)
+        for fscid in pending.filesystems.keys where resize(fscid) { isChanged = true }
+        for fscid in pending.filesystems.keys where promoteStandbys(in: fscid) { isChanged = true }
+        if isChanged { proposeNow() }
     }
 
     // MARK: Beacons
 
     /// Marks MDS daemons with overdue beacons as laggy, and replaces them.
-    private func checkBeacons(_ work: inout TickWork) {
+    private func checkBeacons(_ isChanged: inout Bool) {
         let now = context.quorum.time
         for gid in pending.roles.keys where !lastBeacons.contains(gid) {
             lastBeacons[gid] = Beacon(time: now, sequence: 0)
@@ -44,10 +31,10 @@ extension MDSMapService {
             environment.log(1, .mon, "marking mds gid \(info.globalID) laggy")
             let since = environment.now
             pending.modifyDaemon(info.globalID) { $0.laggySince = since }
-            work.isChanged = true
+            isChanged = true
         }
-        guard osdMaps.isWriteable, hasRecentBeacon(at: now) else { return }
-        for info in silent { replaceSilent(info.globalID, &work) }
+        guard osdMaps.canBlocklist, hasRecentBeacon(at: now) else { return }
+        for info in silent { replaceSilent(info.globalID, &isChanged) }
     }
 
     /// Whether any MDS has sent a beacon recently. If none has, the fault may be the monitor's.
@@ -67,24 +54,22 @@ extension MDSMapService {
             .compactMap { pending.info(ofGID: $0) }
     }
 
-    private func replaceSilent(_ gid: UInt64, _ work: inout TickWork) {
+    private func replaceSilent(_ gid: UInt64, _ isChanged: inout Bool) {
         // Handling the previous MDS may have changed this one's state.
         guard let info = pending.info(ofGID: gid), let fscid = pending.roles[gid] else { return }
         let role = MDSRole(fscid: fscid, rank: info.rank)
-        let dropped = drop(info, for: info.rank >= 0 ? pending.replacement(for: role) : nil)
-        work.note(dropped)
-        if dropped.isGone {
-            context.clusterLog(
-                .info, "MDS \(info.humanName) is removed because it is dead or otherwise unavailable.")
-        }
+        guard drop(info, for: info.rank >= 0 ? pending.replacement(for: role) : nil) else { return }
+        isChanged = true
+        context.clusterLog(
+            .info, "MDS \(info.humanName) is removed because it is dead or otherwise unavailable.")
     }
 
     // MARK: Affinity
 
     /// Replaces MDS daemons that prefer another file system by standbys that prefer this one, one in each file system
     /// at a time.
-    private func checkAffinity(_ work: inout TickWork) {
-        guard osdMaps.isWriteable else { return }
+    private func checkAffinity(_ isChanged: inout Bool) {
+        guard osdMaps.canBlocklist else { return }
         for fscid in pending.filesystems.keys {
             guard let filesystem = pending.filesystems[fscid], filesystem.mdsMap.isResizeable,
                 !filesystem.mdsMap.flags.contains(.notJoinable)
@@ -95,7 +80,7 @@ extension MDSMapService {
                     better.joinFSCID == fscid
                     || (better.joinFSCID == MDSInfo.none && info.joinFSCID != MDSInfo.none)
                 guard isBetter else { continue }
-                replace(info, with: better, &work)
+                replace(info, with: better, &isChanged)
                 break
             }
         }
@@ -106,14 +91,15 @@ extension MDSMapService {
         return pending.replacement(for: MDSRole(fscid: filesystem.fscid, rank: info.rank))
     }
 
-    private func replace(_ info: MDSInfo, with better: MDSInfo, _ work: inout TickWork) {
+    private func replace(_ info: MDSInfo, with better: MDSInfo, _ isChanged: inout Bool) {
         let isFollower = info.state == .standbyReplay
         context.clusterLog(
             .info,
             "Dropping low affinity \(isFollower ? "standby-replay" : "active") \(info.humanName)"
                 + " in favor of higher affinity standby.")
         // A new standby-replay daemon is chosen with the other standbys, at the end of the tick.
-        work.note(isFollower ? (true, failDaemon(info.globalID)) : drop(info, for: better))
+        if isFollower { failDaemon(info.globalID) }
+        if isFollower || drop(info, for: better) { isChanged = true }
     }
 
     // MARK: Ranks

@@ -131,7 +131,7 @@ package final class MDSMapService: ServiceState, PaxosService {
         isMetadataChanged = false
         guard osdMaps.isReadable(0) else { return }
         // Older versions of Ceph let a data pool be removed while it was in use.
-        let pools = osdMaps.map.pools
+        let pools = osdMaps.committed.pools
         for fscid in pending.filesystems.keys {
             pending.filesystems[fscid]?.mdsMap.removeDataPools { !pools.contains($0) }
         }

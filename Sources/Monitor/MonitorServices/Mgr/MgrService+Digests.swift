@@ -28,6 +28,9 @@ extension MgrService {
         if dependencies.health().checks != sentHealth { sendDigests() }
     }
 
+    /// The active manager may not have been dropped after all.
+    package func didDiscardChanges() { sendDigests() }
+
     /// Sends digests to all subscribers, again every `mon_mgr_digest_period`.
     func sendDigests() {
         cancelDigests()

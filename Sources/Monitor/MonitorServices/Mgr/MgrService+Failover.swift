@@ -5,9 +5,6 @@ import CephMessages
 extension MgrService {
     var osdMaps: any OSDBlocklist { dependencies.blocklist }
 
-    /// Whether the clients of the old manager can be blocklisted now.
-    var canBlocklist: Bool { osdMaps.isWriteable }
-
     /// Drops the managers whose beacons are overdue (`mon_mgr_beacon_grace`).
     package func tick() {
         guard isWriteable else { return }
@@ -27,7 +24,7 @@ extension MgrService {
         let before = pending
         for gid in silent where pending.standbys.contains(gid) { dropStandby(gid) }
         if silent.contains(pending.activeGID) {
-            if canBlocklist { replaceActive() } else { repeatTick(whenWriteable: osdMaps) }
+            if osdMaps.canBlocklist { replaceActive() } else { repeatTick(whenWriteable: osdMaps) }
         } else if pending.activeGID == 0 {
             promoteStandby()
         }
@@ -76,8 +73,8 @@ extension MgrService {
     func dropActive() {
         let interval = context.options.float(.mon_mgr_blocklist_interval)
         let until = context.latestNow.advanced(by: Duration(seconds: interval))
-        let epoch = osdMaps.blocklist(pending.activeAddresses, until: until)
-        for client in pending.clients { osdMaps.blocklist(client.addresses, until: until) }
+        let epoch = osdMaps.blocklist(pending.activeAddresses, until: until, with: self)
+        for client in pending.clients { osdMaps.blocklist(client.addresses, until: until, with: self) }
         pendingMetadataRemovals.insert(pending.activeName)
         pendingMetadata.removeValue(forKey: pending.activeName)
         pending.activeName = ""
@@ -89,9 +86,7 @@ extension MgrService {
         pending.services.removeAll()
         pending.clients.removeAll()
         pending.lastFailureOSDEpoch = epoch
-        // Clients must know at once, and the next manager must not wait for its first digest.
-        osdMaps.proposeNow()
-        proposeNow()
+        // The next manager must not wait for its first digest.
         cancelDigests()
     }
 

@@ -79,7 +79,7 @@ extension NVMeofService {
             try service.osdMaps.mustBeWriteable()
             let before = service.pending
             do {
-                try body(service, call, try key(call))
+                try service.osdMaps.atomically { try body(service, call, try key(call)) }
             } catch {
                 service.pending = before
                 throw error

@@ -10,6 +10,9 @@ extension NVMeofService {
 
     package func forgetBeacons() { leaderStates = [:] }
 
+    /// A gateway whose failover was discarded must time out again.
+    package func didDiscardChanges() { resumeGracePeriods() }
+
     package func onActive() {
         guard context.quorum.isLeader, hasInitialState else { return }
         if isNewQuorum { resumeGracePeriods() }
@@ -42,7 +45,7 @@ extension NVMeofService {
     package func tick() {
         guard isWriteable, hasInitialState else { return }
         // A failover blocklists the gateway's clients.
-        guard osdMaps.isWriteable else { return repeatTick(whenWriteable: osdMaps) }
+        guard osdMaps.canBlocklist else { return repeatTick(whenWriteable: osdMaps) }
         let before = pending
         dropSilentGateways()
         for key in pending.groups.keys {

@@ -100,7 +100,6 @@ package final class NVMeofService: ServiceState, PaxosService {
     /// Changes a group of gateways, and notifies them if the change affects them.
     @discardableResult
     func change<R>(_ key: GroupKey, _ body: (inout NVMeofGroupChange) throws -> R) rethrows -> R {
-        let osdMaps = osdMaps
         let now = context.latestNow
         let seconds: Double = context.options.float(.mon_osd_blocklist_default_expire)
         var change = NVMeofGroupChange(
@@ -108,10 +107,10 @@ package final class NVMeofService: ServiceState, PaxosService {
             disasters: pending.disasters[key] ?? [:],
             now: UInt64(now.seconds) * 1000 + UInt64(now.nanoseconds) / 1_000_000,
             allowsFailover: failoversSuspendedUntil[key] ?? .zero <= environment.monotonicTime
-        ) { addresses in
-            defer { osdMaps.proposeNow() }
-            return osdMaps.blocklist(
-                EntityAddressVector(addresses), until: now.advanced(by: Duration(seconds: seconds)))
+        ) { [self] addresses in
+            osdMaps.blocklist(
+                EntityAddressVector(addresses), until: now.advanced(by: Duration(seconds: seconds)),
+                with: self)
         }
         for name in change.gateways.keys {
             guard let time = leaderStates[GatewayID(group: key, name: name)]?.failbackAfter else { continue }

@@ -20,7 +20,7 @@ extension OSDMapCommands {
 
     /// The pool that a command names, which must exist.
     func pool(
-        _ call: CommandCall, _ argument: String = "pool"
+        _ call: CommandCall, _ argument: String = "pool", in map: OSDMap
     ) throws -> (number: Int64, pool: PGPool, name: String) {
         // Since 18, a missing name is treated as an empty one.
         let name =
@@ -34,23 +34,23 @@ extension OSDMapCommands {
 
     /// The map of the epoch that a command names; the current map if it names none.
     func shownMap(_ call: CommandCall) throws -> OSDMap {
-        let epoch = try call.arguments.int("epoch") ?? Int64(map.epoch)
-        return epoch == Int64(map.epoch) && epoch > 0 ? map : try chosenMap(call).map
+        let epoch = try call.arguments.int("epoch") ?? Int64(committed.epoch)
+        return epoch == Int64(committed.epoch) && epoch > 0 ? committed : try chosenMap(call).map
     }
 
     /// The map of the epoch that a command names, with its encoding; the current map if it names none.
     func chosenMap(_ call: CommandCall) throws -> (map: OSDMap, bytes: ByteBuffer) {
-        let epoch = try call.arguments.int("epoch") ?? Int64(map.epoch)
+        let epoch = try call.arguments.int("epoch") ?? Int64(committed.epoch)
         guard let version = UInt64(exactly: epoch), let bytes = try service.history.fullMap(version) else {
             throw CommandError(.noEntry, "there is no map for epoch \(UInt32(truncatingIfNeeded: epoch))")
         }
-        return (version == UInt64(map.epoch) ? map : try OSDMap.decode(from: bytes), bytes)
+        return (version == UInt64(committed.epoch) ? committed : try OSDMap.decode(from: bytes), bytes)
     }
 
     /// The PG that a command names, which must exist.
     func existingPG(_ call: CommandCall) throws -> (pg: PGID, pool: PGPool) {
         let pg = try call.pg()
-        guard map.pgExists(pg), let pool = map.pools[pg.pool] else {
+        guard next.pgExists(pg), let pool = next.pools[pg.pool] else {
             throw Self.missingPG(pg, call, beforeReef: "pg \(pg) does not exist")
         }
         return (pg, pool)
@@ -61,12 +61,17 @@ extension OSDMapCommands {
         CommandError(.noEntry, call.release >= .reef ? "pgid '\(pg)' does not exist" : status)
     }
 
+    /// An OSD waits for the pg_temp that it has requested, so a command must not replace that before any map has it.
+    func waitForPendingPGTemp(of pg: PGID) throws(Retry) {
+        if pending.newPGTemp.contains(pg) { throw service.drafts.nextRound() }
+    }
+
     func checkExists(_ osd: Int32) throws {
-        guard map.exists(osd) else { throw CommandError(.noEntry, "osd.\(osd) does not exist") }
+        guard next.exists(osd) else { throw CommandError(.noEntry, "osd.\(osd) does not exist") }
     }
 
     func requireFirefly(for what: String) throws {
-        let release = map.requireMinCompatClient
+        let release = next.requireMinCompatClient
         guard release == .unknown || release >= .firefly else {
             throw CommandError(
                 .operationNotPermitted,
@@ -77,19 +82,19 @@ extension OSDMapCommands {
     /// Removes an OSD from the map (`prepare_command_osd_remove`).
     /// - Returns: false if it is up.
     func removeFromMap(_ osd: Int32) -> Bool {
-        guard !map.isUp(osd) else { return false }
-        pending.removeOSD(osd, from: map)
-        service.drafts.ifKept { [service] in service.metadataStore.remove(osd) }
+        guard !next.isUp(osd) else { return false }
+        draft.removeOSD(osd, from: next)
+        ifKept { [service] in service.metadataStore.remove(osd) }
         return true
     }
 
-    /// Changes the CRUSH map on top of the pending changes.
+    /// Changes the CRUSH map in the draft.
     /// - Parameter body: returns the status text to send after the commit. If it throws, nothing changes.
     func changeCrush(_ body: (inout CrushMap) throws -> String) throws -> RequestOutcome {
         do {
-            var crush = try service.pendingCrush()
+            var crush = next.crush
             let status = try body(&crush)
-            service.setPendingCrush(crush)
+            draft.setCrush(crush)
             return .propose(status)
         } catch let unchanged as CrushUnchanged {
             return .reply(unchanged.status)

@@ -72,12 +72,13 @@ extension OSDMapService {
 
     /// Whether a request comes from an OSD that is up in the map, and from its present process.
     func isFromUpOSD(_ request: Request) -> Bool {
-        guard let osd = sender(of: request), map.isUp(osd) else { return false }
+        guard let osd = sender(of: request), committed.isUp(osd) else { return false }
         return addresses(of: osd).legacyEquals(request.session.addresses)
     }
 
     func addresses(of osd: Int32) -> EntityAddressVector {
-        map.clientAddresses.indices.contains(Int(osd)) ? map.clientAddresses[Int(osd)] : EntityAddressVector()
+        committed.clientAddresses.indices.contains(Int(osd))
+            ? committed.clientAddresses[Int(osd)] : EntityAddressVector()
     }
 
     // MARK: Replies
@@ -89,7 +90,7 @@ extension OSDMapService {
 
     /// The sender has `epoch`, so that map is omitted unless it is the only one.
     func reply(to request: Request, withMapsFrom epoch: UInt32) throws {
-        try publisher.sendLatest(request, from: epoch > 0 && epoch < map.epoch ? epoch + 1 : epoch)
+        try publisher.sendLatest(request, from: epoch > 0 && epoch < committed.epoch ? epoch + 1 : epoch)
     }
 }
 

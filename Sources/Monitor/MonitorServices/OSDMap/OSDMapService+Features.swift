@@ -7,9 +7,9 @@ extension OSDMapService {
     func checkClusterFeatures(_ features: CephFeatures) throws {
         var lacking: [String] = []
         if !context.quorum.terms.features.contains(features) { lacking.append("the monitor cluster") }
-        let map = map
-        for osd in map.osdNumbers where map.isUp(osd) {
-            let own = CephFeatures(rawValue: map.osdXInfos[Int(osd)].features)
+        let next = pending.next
+        for osd in next.osdNumbers where next.isUp(osd) {
+            let own = CephFeatures(rawValue: next.osdXInfos[Int(osd)].features)
             if !own.contains(features) { lacking.append("osd.\(osd)") }
         }
         guard lacking.isEmpty else {

@@ -9,15 +9,15 @@ extension OSDMapService {
     package func updateFromPaxos() throws {
         replies.forget()
         try history.loadManifest()
-        guard lastCommitted != UInt64(map.epoch) else { return }
-        guard lastCommitted > UInt64(map.epoch) else {
+        guard lastCommitted != UInt64(committed.epoch) else { return }
+        guard lastCommitted > UInt64(committed.epoch) else {
             throw MonitorStartError(
-                "osdmap/last_committed went back to \(lastCommitted) from \(map.epoch)")
+                "osdmap/last_committed went back to \(lastCommitted) from \(committed.epoch)")
         }
         try pgCreation.loadCreating()
-        if map.epoch == 0 { try storeGuard.loadUnseen() }
-        if map.epoch == 0 || firstCommitted > UInt64(map.epoch) + 1 { try loadNewestFullMap() }
-        while UInt64(map.epoch) < lastCommitted { try applyNext() }
+        if committed.epoch == 0 { try storeGuard.loadUnseen() }
+        if committed.epoch == 0 || firstCommitted > UInt64(committed.epoch) + 1 { try loadNewestFullMap() }
+        while UInt64(committed.epoch) < lastCommitted { try applyNext() }
         try noteNewestFullMap()
         noteRequirements()
         timeouts.noteDownOSDs()
@@ -34,13 +34,13 @@ extension OSDMapService {
             guard let value = try history.fullMap(named) else {
                 throw MonitorStartError("osdmap/\(fullKey(named)), the latest full map, is not in the store")
             }
-            map = try decodeFull(value, named)
+            committed = try decodeFull(value, named)
             return
         }
         guard firstCommitted > 1 else { return }
         for version in stride(from: lastCommitted, through: firstCommitted, by: -1) {
             guard let value = try value(fullKey(version)) else { continue }
-            map = try decodeFull(value, version)
+            committed = try decodeFull(value, version)
             return
         }
         throw MonitorStartError("no full OSD map is in the store (osdmap/full_\(lastCommitted) or earlier)")
@@ -48,7 +48,7 @@ extension OSDMapService {
 
     /// Updates `full_latest`. A ceph-mon leader commits the full map, but leaves that key to each monitor.
     private func noteNewestFullMap() throws {
-        let newest = UInt64(map.epoch)
+        let newest = UInt64(committed.epoch)
         guard try number("full_latest") < newest, try value(fullKey(newest)) != nil else { return }
         var transaction = StoreTransaction()
         putLatestFull(newest, into: &transaction)
@@ -61,7 +61,7 @@ extension OSDMapService {
 
     /// Applies the next incremental. If the result differs from the leader's map, the leader's wins.
     private func applyNext() throws {
-        let epoch = map.epoch &+ 1
+        let epoch = committed.epoch &+ 1
         guard let value = try value(UInt64(epoch)) else {
             throw MonitorStartError("osdmap/\(epoch), an incremental map, is not in the store")
         }
@@ -71,7 +71,7 @@ extension OSDMapService {
             throw MonitorStartError("osdmap/\(epoch) has a wrong checksum")
         }
         if let proposed = encoder.takeProposedMap(for: incremental) {
-            map = proposed
+            committed = proposed
         } else {
             try apply(incremental)
         }
@@ -82,7 +82,7 @@ extension OSDMapService {
 
     private func apply(_ incremental: OSDMap.Incremental) throws {
         do {
-            try map.apply(incremental)
+            try committed.apply(incremental)
         } catch {
             throw MonitorStartError(
                 "osdmap/\(incremental.epoch) does not apply to the map before it: \(error)")
@@ -91,11 +91,12 @@ extension OSDMapService {
         let features =
             incremental.encodeFeatures.isEmpty
             ? context.quorum.terms.features : incremental.encodeFeatures
-        guard encoder.crc(of: map, features: features) != wanted else { return }
+        guard encoder.crc(of: committed, features: features) != wanted else { return }
         let epoch = UInt64(incremental.epoch)
         guard let full = try value(fullKey(epoch)) else { return }
-        environment.log(0, .mon, "osdmap: full map CRC mismatch at \(map.epoch), resetting to canonical")
-        map = try decodeFull(full, epoch)
+        environment.log(
+            0, .mon, "osdmap: full map CRC mismatch at \(committed.epoch), resetting to canonical")
+        committed = try decodeFull(full, epoch)
     }
 
     /// Forgets data about OSDs that an incremental makes obsolete.

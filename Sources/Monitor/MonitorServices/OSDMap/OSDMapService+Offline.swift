@@ -8,9 +8,9 @@ extension OSDMapService {
     /// were added. If the store still has every epoch, replaying the incrementals reproduces that order.
     /// Otherwise the order is the one that a monitor would show after starting on this store.
     package func recallBlocklistOrder() throws {
-        guard firstCommitted == 1, !map.blocklist.isEmpty else { return }
+        guard firstCommitted == 1, !committed.blocklist.isEmpty else { return }
         var table = AddressTable()
-        for epoch in 1...UInt64(map.epoch) {
+        for epoch in 1...UInt64(committed.epoch) {
             guard let value = try value(epoch) else { return }
             let incremental = try CephDecoder.decode(
                 OSDMap.Incremental.self, from: value, named: "osdmap/\(epoch)")
@@ -20,6 +20,6 @@ extension OSDMapService {
             table.insert(contentsOf: incremental.newBlocklist)
             for address in incremental.oldBlocklist { table.remove(address) }
         }
-        if table == map.blocklist { map.blocklist = table }
+        if table == committed.blocklist { committed.blocklist = table }
     }
 }

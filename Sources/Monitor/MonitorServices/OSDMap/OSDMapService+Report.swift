@@ -4,12 +4,12 @@ import CephEncoding
 /// The part of `ceph report` about OSDs (`OSDMonitor::dump_info`).
 extension OSDMapService {
     package func reportParts() -> [DocumentPart] {
-        let (map, metadata) = (map, reportedMetadata())
+        let (committed, metadata) = (committed, reportedMetadata())
         return [
             .large { formatter in
-                formatter.dump("osdmap", map)
-                formatter.array("osd_metadata", of: map.osdNumbers) { list, osd in
-                    guard map.exists(osd) else { return }
+                formatter.dump("osdmap", committed)
+                formatter.array("osd_metadata", of: committed.osdNumbers) { list, osd in
+                    guard committed.exists(osd) else { return }
                     list.object("osd") { item in
                         item.int("id", osd)
                         for (name, value) in (try? metadata[osd]?.decoded()) ?? [:] {
@@ -23,7 +23,7 @@ extension OSDMapService {
                 formatter.int("osdmap_first_committed", self.firstCommitted)
                 formatter.int("osdmap_last_committed", self.lastCommitted)
             },
-            .large { formatter in formatter.object("crushmap") { map.crush.dump(to: &$0) } },
+            .large { formatter in formatter.object("crushmap") { committed.crush.dump(to: &$0) } },
             .small { formatter in
                 guard let manifest = self.history.manifest else { return }
                 formatter.object("osdmap_manifest") { manifest.dump(to: &$0) }
@@ -51,8 +51,10 @@ extension OSDMapService {
     package func census(onlyUp: Bool, field: String? = nil) throws -> DaemonCensus {
         let known = try metadataStore.fields(field.map { [$0] } ?? OSDMetadataStore.summaryFields)
         return DaemonCensus(
-            daemons: map.osdNumbers.filter {
-                onlyUp ? map.isUp($0) : map.exists($0) && !map.state(of: $0).contains(.destroyed)
+            daemons: committed.osdNumbers.filter {
+                onlyUp
+                    ? committed.isUp($0)
+                    : committed.exists($0) && !committed.state(of: $0).contains(.destroyed)
             }.map { osd in
                 ("\(osd)", known[osd].map { DaemonMetadata($0) })
             })

@@ -7,17 +7,27 @@ extension OSDMapService {
         guard isActive, isWriteable else { return }
         storeGuard.updateFreeze()
         guard !storeGuard.isFrozen else { return }
-        stretch.reconcileSites()
-        do {
+        changeUnasked(stretch.reconcileSites)
+        changeUnasked(timeouts.markSilentOSDsDown)
+        changeUnasked(failures.checkFailures)
+        changeUnasked {
             try history.loadManifest()
-            var changed = timeouts.markSilentOSDsDown()
-            if failures.checkFailures() { changed = true }
-            if try history.isPruneDue() { changed = true }
-            if timeouts.markDownOSDsOut() { changed = true }
-            if expireBlocklist() { changed = true }
-            if try snapshots.takePurgedSnaps(dependencies.digest().purgedSnaps) { changed = true }
-            if PoolQuotas(service: self).updateQuotaFlags() { changed = true }
-            if changed || !pending.newPGTemp.isEmpty { proposeNow() }
+            return try history.isPruneDue()
+        }
+        changeUnasked { timeouts.markDownOSDsOut() }
+        changeUnasked(BlocklistCommands(service: self).expireEntries)
+        changeUnasked { try snapshots.takePurgedSnaps(dependencies.digest().purgedSnaps) }
+        changeUnasked(PoolQuotas(service: self).updateQuotaFlags)
+        if !pending.newPGTemp.isEmpty { proposeNow() }
+    }
+
+    /// Makes a change that no request has asked for. If it must wait for the next round, the tick runs again then.
+    /// - Parameter change: returns whether a proposal is needed.
+    package func changeUnasked(_ change: () throws -> Bool) {
+        do {
+            if try drafts.apply(change) { proposeNow() }
+        } catch is Retry {
+            isTickDue = true
         } catch {
             environment.log(0, .mon, "osdmap: tick failed: \(error)")
         }

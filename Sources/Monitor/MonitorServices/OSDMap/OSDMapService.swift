@@ -11,13 +11,12 @@ import NIOCore
 /// the same bytes. Other prefixes hold OSD metadata (`osd_metadata`), PGs to create (`osd_pg_creating`), and purged
 /// snapshots (`osd_snap`).
 ///
-/// The service holds the committed and the pending map. Its components (``OSDMapComponent``) keep their
+/// The service holds the committed and the next map. Its components (``OSDMapComponent``) keep their
 /// own state, and the hooks delegate to them.
 package final class OSDMapService: ServiceState, PaxosService {
-    /// The committed map; for the handler of a client's change, the map after the pending changes (``DraftRunner``).
-    package internal(set) var map = OSDMap() { didSet { knownFacts = nil } }
-    /// The leader's next incremental. Other services change it too, for example to blocklist a daemon.
-    var pending = PendingOSDMap(epoch: 0, fsid: .zero)
+    package internal(set) var committed = OSDMap() { didSet { knownFacts = nil } }
+    /// The leader's next map, which only ``drafts`` change.
+    private(set) var pending = PendingOSDMap(after: OSDMap(), fsid: .zero)
     private var knownFacts: MapFacts?
     private var budget = EpochBudget()
 
@@ -78,17 +77,15 @@ package final class OSDMapService: ServiceState, PaxosService {
     package var settings: OSDMapSettings { OSDMapSettings(options: context.options) }
 
     var facts: MapFacts {
-        let facts = knownFacts ?? MapFacts(map)
+        let facts = knownFacts ?? MapFacts(committed)
         knownFacts = facts
         return facts
     }
 
     package var storesFullVersions: Bool { true }
 
-    func poolName(_ number: Int64) -> String { map.poolNames[number] ?? "<unknown>" }
-
     package func forgetState() {
-        map = OSDMap()
+        committed = OSDMap()
         history.forgetState()
         pgCreation.forgetState()
         snapshots.forgetState()
@@ -101,9 +98,9 @@ package final class OSDMapService: ServiceState, PaxosService {
 
     /// Makes the messenger refuse new peers that could not read the map (`update_msgr_features`).
     func noteRequirements() {
-        let ofClients = map.requiredFeatures(of: .client).features
+        let ofClients = committed.requiredFeatures(of: .client).features
         requirements = [
-            .osd: map.requiredFeatures(of: .osd).features, .client: ofClients, .mds: ofClients,
+            .osd: committed.requiredFeatures(of: .osd).features, .client: ofClients, .mds: ofClients,
             .mon: ofClients,
         ]
     }
@@ -120,57 +117,34 @@ package final class OSDMapService: ServiceState, PaxosService {
     package func healthChecks() -> HealthCheckMap {
         var options = healthOptions
         options.fileStoreOSDs = metadataStore.reportedFileStoreOSDs()
-        return map.healthChecks(options)
+        return committed.healthChecks(options)
     }
 
     // MARK: Pending state
 
     package func createPending() throws {
-        pending = PendingOSDMap(epoch: map.epoch &+ 1, fsid: context.monmap.fsid)
+        pending = PendingOSDMap(after: committed, fsid: context.monmap.fsid)
         metadataStore.createPending()
         snapshots.createPending()
         pgCreation.createPending()
-        // Maps of old clusters may lack these ratios.
-        if map.backfillFullRatio <= 0 { pending.setRatio(.backfillFull, to: settings.backfillFullRatio) }
-        if map.fullRatio <= 0 { pending.setRatio(.full, to: settings.fullRatio) }
-        if map.nearFullRatio <= 0 { pending.setRatio(.nearFull, to: settings.nearFullRatio) }
-        drafts.createPending()
+        overrides.createPending()
     }
 
-    package func createInitial() throws { try InitialOSDMap(service: self).createInitial() }
-
-    /// The map with the pending changes applied.
-    package func pendingMap() throws -> OSDMap { try map.applying(pending.incremental) }
-
-    /// The CRUSH map with the pending changes applied.
-    package func pendingCrush() throws -> CrushMap {
-        guard pending.crush.readableBytes > 0 else { return map.crush }
-        return try CephDecoder.decode(CrushMap.self, from: pending.crush, named: "pending crush map")
+    package func createInitial() throws {
+        pending = PendingOSDMap(initial: try InitialOSDMap(service: self).make())
     }
 
-    /// Makes `crush` the CRUSH map of the next epoch.
-    package func setPendingCrush(_ crush: CrushMap) {
-        pending.setCrush(context.encoded(crush, features: context.quorum.terms.features))
-    }
+    func add(_ draft: OSDMapDraft) { pending.add(draft, at: environment.now) }
 
-    /// Changes a pool on top of the pending changes.
-    package func withPendingPool(_ number: Int64, _ body: (inout PGPool) -> Void) {
-        pending.withPool(number, of: map, body)
-    }
-
-    /// Runs `body` with another map and other pending changes, and then restores both.
-    func substituting<Result>(_ other: OSDMap?, _ changes: PendingOSDMap, _ body: () -> Result) -> Result {
-        let earlier = pending
-        pending = changes
-        defer { pending = earlier }
-        guard let other else { return body() }
-        let committed = (map, knownFacts)
-        map = other
-        defer {
-            map = committed.0
-            knownFacts = committed.1
-        }
+    func withoutPendingChanges<Value>(_ body: () -> Value) -> Value {
+        let changes = pending
+        pending = PendingOSDMap(after: committed, fsid: changes.fsid)
+        defer { pending = changes }
         return body()
+    }
+
+    func encodePendingCrush() throws {
+        try pending.encodeCrush { [context] in context.encoded($0, features: context.quorum.terms.features) }
     }
 
     // MARK: Admitting requests
@@ -181,22 +155,13 @@ package final class OSDMapService: ServiceState, PaxosService {
 
     package func mayChange(_ request: Request) throws -> Bool { try storeGuard.admits(request) }
 
-    /// The messages of daemons change the pending map directly: their handlers allow for pending changes.
     package func change(_ request: Request, _ handler: () throws -> RequestOutcome) throws -> RequestOutcome {
-        try request.command != nil || request.message.body is MPoolOp ? drafts.run(handler) : handler()
-    }
-
-    /// For commands of other services that validate against the committed pools, and then change them.
-    func mustHaveSettledPools() throws(Retry) {
-        try mustBeWriteable()
-        try drafts.reserveRound()
+        try drafts.run(handler)
     }
 
     // MARK: Proposals
 
-    /// A pending full map is proposed immediately, because it would override later changes in the same epoch.
     package func proposalDelay() -> Duration? {
-        guard pending.fullMap.readableBytes == 0 else { return .zero }
         guard let request = context.scheduler.currentRequest else { return gatheringDelay }
         return max(
             gatheringDelay, budget.delay(for: .init(request), at: environment.monotonicTime, budgetTerms))
@@ -246,10 +211,11 @@ package final class OSDMapService: ServiceState, PaxosService {
     // MARK: Lifecycle
 
     package func onActive() {
-        if context.quorum.isLeader { context.clusterLog(.debug, "osdmap \(map.onelineSummary)") }
+        if context.quorum.isLeader { context.clusterLog(.debug, "osdmap \(committed.onelineSummary)") }
         sites.endSessionsFromOtherSites()
-        priorityUpgrade.convertRecoveryPriorities()
-        stretch.reconcileSites()
+        guard context.quorum.isLeader, isWriteable, !storeGuard.isFrozen else { return }
+        changeUnasked(priorityUpgrade.convertRecoveryPriorities)
+        changeUnasked(stretch.reconcileSites)
     }
 
     package func tickAsMember() { failures.resubmitReports() }
@@ -257,6 +223,7 @@ package final class OSDMapService: ServiceState, PaxosService {
     package func forgetBeacons() { timeouts.forgetBeacons() }
 
     package func onRestart() {
+        pending = PendingOSDMap(after: OSDMap(), fsid: .zero)
         encoder.onRestart()
         overrides.onRestart()
         history.onRestart()

@@ -54,7 +54,7 @@ import Testing
         _ = try cluster.ask(
             "osd pool application disable",
             ["pool": "d", "app": "cephfs", "yes_i_really_mean_it": .bool(true)])
-        #expect(cluster.osdMaps.map.pools[2]?.applicationMetadata.isEmpty == true)
+        #expect(cluster.osdMaps.committed.pools[2]?.applicationMetadata.isEmpty == true)
         #expect(
             try cluster.ask("fs new", ["fs_name": "b", "metadata": "d", "data": "bulk"])
                 == used("d", by: "a", as: "data"))
@@ -70,7 +70,7 @@ import Testing
         #expect(try cluster.ask("fs new", command) == used("d", by: "a", as: "data"))
         command["force"] = .bool(true)
         #expect(try cluster.ask("fs new", command).code == 0)
-        #expect(cluster.osdMaps.map.pools[2]?.applicationMetadata["cephfs"] == ["data": "c"])
+        #expect(cluster.osdMaps.committed.pools[2]?.applicationMetadata["cephfs"] == ["data": "c"])
     }
 
     @Test(arguments: [CephRelease.pacific] + levels)

@@ -96,7 +96,7 @@ import Testing
         #expect(map.roles.isEmpty && map.filesystems[1]?.mdsMap.ranks == [])
         #expect(log.contains("daemon mds.s11 compat changed unexpectedly"))
         let address = try #require(server.addresses.addresses.first).with(kind: .any)
-        #expect(cluster.osdMaps.map.blocklist.contains(address))
+        #expect(cluster.osdMaps.committed.blocklist.contains(address))
     }
 
     @Test func `A restarted MDS replaces its old instance, and its rank waits`() throws {
@@ -128,7 +128,7 @@ import Testing
         #expect(log.contains("Replacing daemon mds.s11 as rank 0 with standby daemon mds.s12"))
         #expect(
             log.contains("MDS daemon mds.s11 is removed because it is dead or otherwise unavailable."))
-        #expect(cluster.osdMaps.map.blocklist.count == 2)
+        #expect(cluster.osdMaps.committed.blocklist.count == 2)
         #expect(map.problems() == [])
     }
 
@@ -250,10 +250,7 @@ import Testing
         try cluster.beacon(first, .boot, name: "m")
         cluster.environment.holdsWrites = true
         let osdMaps = cluster.osdMaps
-        cluster.monitor.turn {
-            osdMaps.prepareMetadataPool(2)
-            osdMaps.proposeNow()
-        }
+        cluster.monitor.turn { osdMaps.changeUnasked { true } }
         #expect(!osdMaps.isWriteable)
         try cluster.beacon(second, .boot, name: "m")
         #expect(cluster.service.pending.roles[11] != nil)

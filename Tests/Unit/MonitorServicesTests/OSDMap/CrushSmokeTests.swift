@@ -33,9 +33,9 @@ import Testing
     }
 
     private func set(_ crush: CrushMap) throws -> (code: Int32, status: String) {
-        let before = monitor.services.osdMaps.map.epoch
+        let before = monitor.services.osdMaps.committed.epoch
         let answer = try monitor.ask("osd setcrushmap", input: CephEncoder.encode(crush))
-        #expect((monitor.services.osdMaps.map.epoch > before) == (answer.code == 0))
+        #expect((monitor.services.osdMaps.committed.epoch > before) == (answer.code == 0))
         return (answer.code, answer.status)
     }
 
@@ -76,7 +76,7 @@ import Testing
         try #require(made.code == 0, "\(made.status)")
         let grown = try monitor.ask("osd pool set", ["pool": "p", "var": "size", "val": "4"])
         #expect(grown.code == -110, "\(grown.status)")
-        #expect(monitor.services.osdMaps.map.pools.values.map(\.size) == [3])
+        #expect(monitor.services.osdMaps.committed.pools.values.map(\.size) == [3])
     }
 
     @Test func `no pool is created on a broken hierarchy that was accepted earlier`() throws {

@@ -9,7 +9,7 @@ import Testing
     private func profile(ofClusterWith text: String) throws -> [String: String]? {
         let options = MonitorOptions(["osd_pool_default_erasure_code_profile": text])
         let (monitor, _) = try StubMonitor.newCluster(options: options)
-        let profile = monitor.services.osdMaps.map.erasureCodeProfiles["default"]
+        let profile = monitor.services.osdMaps.committed.erasureCodeProfiles["default"]
         return profile.map { Dictionary(uniqueKeysWithValues: $0.map { ($0.key, $0.value) }) }
     }
 

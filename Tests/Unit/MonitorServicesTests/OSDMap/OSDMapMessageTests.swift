@@ -261,8 +261,9 @@ import Testing
                 CommandArguments(prefix: "osd blocklist", ["blocklistop": "rm", "addr": .string(text)]),
                 session: world.osd(0)
             ) { _ in }
-            world.monitor.services.osdMaps
-                .blocklist(address, until: world.environment.now.advanced(by: .seconds(100)))
+            world.monitor.services.osdMaps.blocklist(
+                EntityAddressVector([address]), until: world.environment.now.advanced(by: .seconds(100)),
+                with: world.monitor.services.managers)
         }
         try world.environment.advance(by: .seconds(2))
         #expect(world.map.blocklist.contains(address.with(kind: .any)))

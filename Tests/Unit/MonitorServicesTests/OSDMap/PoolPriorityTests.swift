@@ -30,7 +30,7 @@ import Testing
 
         let again = try StubMonitor.started(in: world.environment)
         try world.environment.advance(by: .seconds(10))
-        let map = again.services.osdMaps.map
+        let map = again.services.osdMaps.committed
         let key = try #require(PoolOptions.Key(name: "recovery_priority"))
         let found: [Int64?] = try before.indices.map { index in
             let number = try #require(map.pool(named: "p\(index)"))

@@ -10,7 +10,7 @@ import Testing
 /// ceph-mon 16.2.15, 18.2.7 and 20.2.4.
 @Suite struct PoolSafetyTests {
     private let cluster: FileSystemCluster
-    private var map: OSDMap { cluster.osdMaps.map }
+    private var map: OSDMap { cluster.osdMaps.committed }
 
     init() throws { cluster = try FileSystemCluster(settings: ["mon_allow_pool_delete": "true"]) }
 
@@ -91,13 +91,15 @@ import Testing
 
     @Test func `upmap primaries apply only to replicated pools, and are removed with them`() throws {
         cluster.monitor.monmap.minMonRelease = .tentacle
-        cluster.osdMaps.map.requireMinCompatClient = .reef
+        cluster.osdMaps.committed.requireMinCompatClient = .reef
+        try cluster.osdMaps.createPending()
         let number = try #require(map.pool(named: "ec"))
         #expect(
             try ask("osd pg-upmap-primary", ["pgid": .string("\(number).0"), "id": .int(0)])
                 == "-22 pg-upmap-primary is only supported for replicated pools")
         let replicated = try #require(map.pool(named: "bulk"))
-        cluster.osdMaps.map.pgUpmapPrimaries = [PGID(pool: replicated, seed: 1): 0]
+        cluster.osdMaps.committed.pgUpmapPrimaries = [PGID(pool: replicated, seed: 1): 0]
+        try cluster.osdMaps.createPending()
         _ = try ask(
             "osd pool rm", ["pool": "bulk", "pool2": "bulk", "yes_i_really_really_mean_it": .bool(true)])
         #expect(map.pool(named: "bulk") == nil && map.pgUpmapPrimaries.isEmpty)
@@ -135,11 +137,12 @@ import Testing
         let rule = UInt8(try #require(map.crush.rule(named: "sites")))
         let service = cluster.osdMaps
         for number in [1, 2] as [Int64] {
-            service.map.pools[number]?.crushRule = rule
-            service.map.pools[number]?.peeringCrushBucketCount = 2
+            service.committed.pools[number]?.crushRule = rule
+            service.committed.pools[number]?.peeringCrushBucketCount = 2
         }
-        service.map.stretchModeEnabled = true
-        service.map.stretchBucketCount = 2
+        service.committed.stretchModeEnabled = true
+        service.committed.stretchBucketCount = 2
+        try service.createPending()
         let pool = try create("after", ["pg_num": .int(8)])
         #expect(pool.crushRule == rule && pool.size == 4 && pool.minSize == 2 && pool.isStretchPool)
         #expect(try create("chosen", ["pg_num": .int(8), "rule": "replicated_rule"]).crushRule == 0)

@@ -17,11 +17,26 @@ import Testing
         for snaps in [[3], [2, 4]] as [[UInt64]] {
             var purged = SnapIntervalSet()
             for snap in snaps { purged.insert(snap) }
-            #expect(try service.snapshots.takePurgedSnaps([pool: purged]))
-            service.proposeNow()
+            service.changeUnasked { try service.snapshots.takePurgedSnaps([pool: purged]) }
             try world.environment.advance(by: .seconds(1))
         }
         let range = try service.snapshots.purgedRange(pool, holding: 2)
+        #expect(range?.begin == 2 && range?.end == 5)
+    }
+
+    @Test func `a purge and an unused id on both sides of a recorded range are both recorded`() throws {
+        let world = try OSDCluster(osds: 2)
+        let service = world.monitor.services.osdMaps
+        _ = try world.monitor.ask("osd pool create", ["pool": "p", "pg_num": .int(1)])
+        try world.tell(MRemoveSnaps(snaps: [1: [2, 3]]), from: world.osd(0))
+        for snap: UInt64 in [3, 2] {
+            var purged = SnapIntervalSet()
+            purged.insert(snap)
+            if snap == 2 { service.snapshots.noteUnused(4, in: 1) }
+            service.changeUnasked { try service.snapshots.takePurgedSnaps([1: purged]) }
+            try world.environment.advance(by: .seconds(1))
+        }
+        let range = try service.snapshots.purgedRange(1, holding: 2)
         #expect(range?.begin == 2 && range?.end == 5)
     }
 }

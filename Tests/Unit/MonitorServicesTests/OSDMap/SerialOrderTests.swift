@@ -58,7 +58,7 @@ import Testing
             }
         }
         #expect(!codes.contains(nil) && environment.failure == nil, "\(commands)")
-        #expect(!environment.lines.contains { $0.contains("discarding its pending changes") }, "\(commands)")
+        #expect(!environment.lines.contains { $0.contains("discarding") }, "\(commands)")
         #expect(monitor.osdMap.brokenPoolReferences == [], "\(commands)")
         return (Outcome(codes: codes, state: try state(of: monitor)), monitor.osdMap.epoch - before)
     }

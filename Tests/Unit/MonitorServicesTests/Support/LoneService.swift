@@ -71,7 +71,9 @@ final class LoneService<Service: PaxosService> {
 
     func receive(_ message: any CephMessage, from type: EntityType) throws {
         let request = Request(MessageEnvelope(message), session: session(type), received: .zero)
-        if try !service.preprocess(request) { _ = try service.prepare(request) }
+        if try !service.preprocess(request) {
+            _ = try service.change(request) { try service.prepare(request) }
+        }
     }
 
     private func session(_ type: EntityType) -> Session {

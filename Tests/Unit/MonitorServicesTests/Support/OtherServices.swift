@@ -11,22 +11,26 @@ import NIOCore
 final class OtherServices: MonMapEditor, FileSystemPools {
     let name = "other"
     var isWriteable = true
+    var canBlocklist: Bool { isWriteable }
     var pending = MonMap()
-    var map = OSDMap()
+    var committed = OSDMap()
     private(set) var changes: [String] = []
 
     func whenWriteable(_ action: @escaping Waiters.Action) {}
-    func proposeNow() { changes.append("propose") }
+    func proposeJointly() { changes.append("propose") }
     func isReadable(_ version: UInt64) -> Bool { true }
     func poolSum(_ pool: Int64) -> ObjectStatSum? { nil }
-    func mustHaveSettledPools() throws(Retry) { try mustBeWriteable() }
+    func mustHaveSettledPools() throws { try mustBeWriteable() }
+    func atomically<Value>(_ command: () throws -> Value) throws -> Value { try command() }
     func checkPools(of next: FSMap, before old: FSMap) {}
-    func tag(pool: Int64, as role: String, of filesystem: String) {
+    func tag(pool: Int64, as role: String, of filesystem: String, with service: any WriteableService) {
         changes.append("\(pool) has \(role) of \(filesystem)")
     }
-    func prepareMetadataPool(_ pool: Int64) {}
+    func prepareMetadataPool(_ pool: Int64, with service: any WriteableService) {}
 
-    func blocklist(_ addresses: EntityAddressVector, until: UTime) -> UInt32 {
+    func blocklist(_ addresses: EntityAddressVector, until: UTime, with service: any WriteableService)
+        -> UInt32
+    {
         changes.append("blocklist \(addresses)")
         return 9
     }
@@ -42,7 +46,7 @@ final class StubConfigKeys: ConfigKeyStore {
     init(_ store: any KeyValueReader) { self.store = store }
 
     func whenWriteable(_ action: @escaping Waiters.Action) {}
-    func proposeNow() {}
+    func proposeJointly() {}
     func set(_ key: String, to value: ByteBuffer) { changes.put(KeyValueService.valuePrefix, key, value) }
     func erase(_ key: String) { changes.erase(KeyValueService.valuePrefix, key) }
 

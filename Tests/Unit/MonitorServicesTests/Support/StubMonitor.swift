@@ -29,7 +29,7 @@ final class StubMonitor: SteppedMonitor {
     var options: MonitorOptions { member.options }
     var tunables: MonitorTunables { member.tunables }
     var sessions: [Session] { member.inOrder }
-    var osdMap: OSDMap { services.osdMaps.map }
+    var osdMap: OSDMap { services.osdMaps.committed }
     var monmap: MonMap {
         get { member.monmap }
         set { member.monmap = newValue }

@@ -42,7 +42,7 @@ import Testing
             try refuseClients("a", cluster) == "client(s) already blocked from establishing new session(s)")
         #expect(try rename("c").code == 0)
         #expect(cluster.map.filesystems[1]?.mdsMap.fsName == "c")
-        #expect(cluster.osdMaps.map.pools[2]?.applicationMetadata["cephfs"] == ["data": "c"])
+        #expect(cluster.osdMaps.committed.pools[2]?.applicationMetadata["cephfs"] == ["data": "c"])
         #expect(
             try rename("c").status
                 == "File system may already have been renamed. Desired file system 'c' exists.")

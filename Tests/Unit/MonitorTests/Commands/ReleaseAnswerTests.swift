@@ -42,7 +42,7 @@ import Testing
         #expect(try thirdLine().hasPrefix("    health: "))
         monitor.uncommittedMonMap.stretchModeEnabled = true
         #expect(try thirdLine().hasPrefix("    health: "))
-        monitor.services.osdMaps.map.stretchModeEnabled = true
+        monitor.services.osdMaps.committed.stretchModeEnabled = true
         #expect(try thirdLine().hasPrefix(level == .reef ? "    health: " : "    stretch_mode: ENABLED"))
     }
 
@@ -65,7 +65,7 @@ import Testing
 
     @Test func `a crimson pool cannot change its PG count or join a tier`() throws {
         let world = try OSDCluster(osds: 3, release: .tentacle)
-        world.monitor.services.osdMaps.map.allowCrimson = true
+        world.monitor.services.osdMaps.edit { draft, _ in draft.allowCrimson() }
         let monitor = world.monitor
         #expect(try monitor.ask("osd pool create", ["pool": "c", "crimson": .bool(true)]).code == 0)
         #expect(try monitor.ask("osd pool create", ["pool": "p"]).code == 0)
@@ -124,7 +124,7 @@ import Testing
             try said(
                 monitor, "osd blocklist", ["range": "rnage", "blocklistop": "add", "addr": "10.0.0.0/8"])
                 == "-22 Did you mean to specify \"osd blocklist range\"?")
-        #expect(monitor.services.osdMaps.map.blocklist.isEmpty)
+        #expect(monitor.services.osdMaps.committed.blocklist.isEmpty)
     }
 
     @Test func `a log subscriber is notified of trimmed lines`() throws {

@@ -40,12 +40,12 @@ import Testing
     @Test func `A new file system's pools are marked, and prepared for metadata`() throws {
         let cluster = try FileSystemCluster()
         try cluster.ask("fs new", ["fs_name": .string("a"), "metadata": .string("m"), "data": .string("d")])
-        let pools = cluster.osdMaps.map.pools
+        let pools = cluster.osdMaps.committed.pools
         #expect(pools[1]?.applicationMetadata["cephfs"] == ["metadata": "a"])
         #expect(pools[2]?.applicationMetadata["cephfs"] == ["data": "a"])
         let key = try #require(PoolOptions.Key(name: "pg_autoscale_bias"))
         #expect(pools[1]?.options[key] == .double(4) && pools[2]?.options[key] == nil)
-        #expect(pools[2]?.lastChange == cluster.osdMaps.map.epoch)
+        #expect(pools[2]?.lastChange == cluster.osdMaps.committed.epoch)
     }
 
     @Test func `A command that would break the map is refused and changes nothing`() throws {

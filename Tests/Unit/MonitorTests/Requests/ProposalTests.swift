@@ -21,7 +21,7 @@ import Testing
         #expect(try monitor.ask("osd set", ["key": .string("noout")]).code == 0)
         let next = try TestEnvironment.start(TestEnvironment(world.environment.memory))
         #expect(next.state == .leader)
-        #expect(next.services.osdMaps.map.epoch >= world.map.epoch)
+        #expect(next.services.osdMaps.committed.epoch >= world.map.epoch)
     }
 
     private func refused(
@@ -58,7 +58,7 @@ import Testing
         #expect(answer?.code == 0, "\(answer?.status ?? "not answered")")
         #expect(world.map.pool(named: "other") != nil)
         #expect(!world.environment.sent.contains { $0.message.body is MRemoveSnaps })
-        #expect(world.environment.lines.contains { $0.contains("requested one of them: remove_snaps") })
+        #expect(!world.environment.lines.contains { $0.contains("discarding") })
         try checkAlive()
     }
 

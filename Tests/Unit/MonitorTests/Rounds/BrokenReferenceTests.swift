@@ -8,7 +8,7 @@ import Testing
 @testable import Monitor
 @testable import MonitorServices
 
-/// A proposal that breaks a reference between the maps is refused, whichever handler made it.
+/// A change that breaks a reference between the maps is refused, whichever handler made it.
 @Suite struct BrokenReferenceTests {
     private let world: OSDCluster
     private var service: OSDMapService { world.monitor.services.osdMaps }
@@ -26,27 +26,26 @@ import Testing
     private func setFlag() throws -> CommandReply { try world.monitor.ask("osd set", ["key": "noout"]) }
 
     @Test func `each kind of broken reference is refused`() throws {
-        let (service, pg) = (service, PGID(pool: 3, seed: 0))
-        let faults: [(String, () -> Void)] = [
-            ("missing CRUSH rule 9", { service.withPendingPool(3) { $0.crushRule = 9 } }),
+        let map = world.map
+        let faults: [(String, (inout OSDMapDraft) -> Void)] = [
+            ("missing CRUSH rule 9", { $0.withPool(3, of: map) { $0.crushRule = 9 } }),
             (
                 "missing erasure code profile",
-                { service.withPendingPool(3) { $0.type = PGPool.Kind.erasure.rawValue } }
+                { $0.withPool(3, of: map) { $0.type = PGPool.Kind.erasure.rawValue } }
             ),
-            ("does not list it", { service.withPendingPool(3) { $0.tierOf = 4 } }),
-            ("lists pool 4", { service.withPendingPool(3) { $0.tiers = [4] } }),
-            ("overlay 4", { service.withPendingPool(3) { $0.readTier = 4 } }),
-            ("same name", { service.pending.setName(of: 4, to: "c") }),
-            ("lose its pool 2", { service.pending.removePool(2, from: service.map) }),
-            ("names osd.7", { service.pending.setPGTemp(of: pg, to: [0, 7]) }),
+            ("does not list it", { $0.withPool(3, of: map) { $0.tierOf = 4 } }),
+            ("lists pool 4", { $0.withPool(3, of: map) { $0.tiers = [4] } }),
+            ("overlay 4", { $0.withPool(3, of: map) { $0.readTier = 4 } }),
+            ("same name", { $0.setName(of: 4, to: "c") }),
+            ("noSuchOSD", { $0.setWeight(of: 7, to: 1) }),
         ]
-        let epoch = world.map.epoch
         for (words, inject) in faults {
-            inject()
-            let reply = try setFlag()
-            #expect(reply.code == -22 && reply.status.contains(words), "\(words): \(reply.status)")
+            let error = #expect(throws: CommandError.self) {
+                try service.drafts.apply { inject(&service.drafts.draft) }
+            }
+            #expect(error?.status.contains(words) == true, "\(words): \(error?.status ?? "")")
         }
-        #expect(world.map.epoch == epoch)
+        #expect(service.pending.isEmpty)
         #expect(try setFlag().code == 0)
     }
 
@@ -59,7 +58,7 @@ import Testing
     }
 
     @Test func `a reference that was broken before blocks neither other changes nor its repair`() throws {
-        service.withPendingPool(3) { $0.crushRule = 9 }
+        service.edit { draft, next in draft.withPool(3, of: next) { $0.crushRule = 9 } }
         var unchecked = StoreTransaction()
         try service.encodePending(into: &unchecked)
         world.monitor.shutDown()

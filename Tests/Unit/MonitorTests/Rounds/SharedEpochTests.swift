@@ -61,13 +61,9 @@ import Testing
         #expect(codes.count == 30)
     }
 
-    @Test func `a change that merging would drop is not merged`() {
-        let empty = OSDMap.Incremental(epoch: world.map.epoch + 1, fsid: world.map.fsid)
-        var later = empty
-        later.newWeight[0] = 1
-        #expect(empty.canMerge(later, on: world.map))
-        later.clusterSnapshot = "s"
-        #expect(!empty.canMerge(later, on: world.map))
+    @Test func `changes of one OSD's state share an epoch`() throws {
+        #expect(try commit(["add-noin", "out", "down", "in"].map { RoundCommands.state($0, 3) }) == 1)
+        #expect(world.map.state(of: 3) == [.exists, .noIn] && world.map.isIn(3))
     }
 
     @Test func `a blocklist entry is in one map before it is removed`() throws {
@@ -93,7 +89,9 @@ import Testing
     }
 
     @Test func `a command that waits for the next round has no effect in this one`() throws {
-        #expect(try commit([RoundCommands.state("add-noout", 3), RoundCommands.state("out", 3)]) == 2)
+        let shrink = #"{"prefix":"osd setmaxosd","newmax":4}"#
+        _ = try commit([#"{"prefix":"osd setmaxosd","newmax":5}"#])
+        #expect(try commit([shrink, RoundCommands.state("out", 3)]) == 2)
         let log = String(buffer: try world.monitor.ask("log last", ["num": .int(100)]).output)
         #expect(log.ranges(of: "marked osd.3 out").count == 1)
     }
@@ -101,9 +99,66 @@ import Testing
     @Test func `a command sees an OSD as up while its boot is pending`() throws {
         #expect(try commit([RoundCommands.state("down", 3)]) == 1)
         world.environment.sent = []
-        OSDBootHandler(service: world.monitor.services.osdMaps).simulateBoot(of: 3)
+        let service = world.monitor.services.osdMaps
+        try service.drafts.apply { OSDBootHandler(service: service).simulateBoot(of: 3) }
         _ = try commit([RoundCommands.state("down", 3)])
         #expect(codes == [0] && world.map.isDown(3) && world.map.osdInfos[3].downAt == world.map.epoch)
+    }
+
+    @Test func `a pool in the same epoch as its rule gets its PGs`() throws {
+        let rule = #"{"prefix":"osd crush rule create-replicated","name":"r","root":"default","type":"osd"}"#
+        #expect(try commit([rule, RoundCommands.createPool("n", #","rule":"r""#)]) == 1)
+        #expect(world.map.pools[2]?.flags.contains(.creating) == true)
+        #expect(world.monitor.services.osdMaps.pgCreation.creating.isCreating(2))
+    }
+
+    @Test func `forcing one PG of a pool that OSDs have ignored asks them for all its PGs again`() throws {
+        func requestedPGs() -> Int {
+            defer { world.environment.sent = [] }
+            return world.environment.sent.reduce(0) {
+                $0 + (($1.message.body as? MOSDPGCreate2)?.pgs.count ?? 0)
+            }
+        }
+        world.monitor.services.osdMaps.edit { draft, next in
+            draft.withPool(1, of: next) { $0.flags.remove(.creating) }
+        }
+        _ = try commit([RoundCommands.blocklist("add", 1)])
+        let subscription = MessageEnvelope(MMonSubscribe(what: ["osd_pg_creates": MMonSubscribe.Item()]))
+        for osd: Int32 in 0..<4 { world.monitor.receive(subscription, on: world.osd(osd).connection) }
+        try #require(requestedPGs() == 2)
+        _ = try commit([#"{"prefix":"osd force-create-pg","pgid":"1.0","yes_i_really_mean_it":true}"#])
+        #expect(world.map.pools[1]?.flags.contains(.creating) == true)
+        #expect(requestedPGs() == 2)
+    }
+
+    @Test func `a bad command fails at once, and the others share their epoch`() throws {
+        let epoch = world.map.epoch
+        world.monitor.turn {
+            send([
+                RoundCommands.blocklist("add", 1), RoundCommands.addTier("a", to: "a"),
+                RoundCommands.blocklist("add", 2),
+            ])
+            #expect(codes == [-22])
+        }
+        try world.environment.advance(by: .seconds(3))
+        #expect(codes == [-22, 0, 0] && world.map.epoch == epoch + 1)
+    }
+
+    @Test func `a late pg_temp that names a removed OSD keeps its other entries`() throws {
+        _ = try commit([RoundCommands.state("down", 3)])
+        _ = try commit([RoundCommands.state("rm", 3)])
+        let (late, valid) = (PGID(pool: 1, seed: 0), PGID(pool: 1, seed: 1))
+        try world.tell(
+            MOSDPGTemp(mapEpoch: world.map.epoch, pgTemp: [late: [0, 3], valid: [0]], forced: true),
+            from: world.osd(0))
+        #expect(world.map.pgTemp[valid] == [0] && world.map.placement(of: late).acting == [0])
+    }
+
+    @Test func `commands that cannot share an epoch keep the pace`() throws {
+        let commands = Array(repeating: #"{"prefix":"osd pg-temp","pgid":"1.0","id":[0,1]}"#, count: 100)
+        // A burst of 27 epochs, and then one in 0.8 s.
+        let epochs = try commit(commands)
+        #expect((27...33).contains(epochs))
     }
 
     @Test func `twenty commands in a row finish within a second`() throws {

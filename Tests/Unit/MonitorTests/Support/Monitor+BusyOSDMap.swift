@@ -14,7 +14,7 @@ extension Monitor {
         try environment.completeWrites()
         environment.holdsWrites = true
         turn {
-            osdMaps.pending.setMaxOSD(osdMaps.map.maxOSD + 1)
+            osdMaps.edit { draft, next in draft.setMaxOSD(next.maxOSD + 1) }
             osdMaps.proposeNow()
         }
         try #require(osdMaps.isProposing)

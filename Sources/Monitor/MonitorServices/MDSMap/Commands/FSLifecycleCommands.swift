@@ -41,7 +41,6 @@ struct FSLifecycleCommands: MDSMapCommands {
         try checkFailover(call, of: call.release >= .tentacle ? gids : nil)
         pending.modifyFilesystem(filesystem.fscid) { _ = $0.mdsMap.flags.insert(.notJoinable) }
         for gid in gids { service.failDaemon(gid) }
-        if !gids.isEmpty { osdMaps.proposeNow() }
         return .done(
             "\(filesystem.mdsMap.fsName) marked not joinable; MDS cannot join the cluster."
                 + " All MDS ranks marked failed.")
@@ -81,7 +80,6 @@ struct FSLifecycleCommands: MDSMapCommands {
         // By now only standby-replay daemons can be left.
         let gids = filesystem.mdsMap.info.keys
         for gid in gids { service.failDaemon(gid) }
-        if !gids.isEmpty { osdMaps.proposeNow() }
         pending.eraseFilesystem(filesystem.fscid)
         guard call.release >= .tentacle else { return .done() }
         return .done(

@@ -12,7 +12,7 @@ struct FSNewCommand: MDSMapCommands {
     private var validator: FSPoolValidator { FSPoolValidator(service: service) }
 
     private func newFilesystem(_ call: CommandCall) throws -> RequestOutcome {
-        let osdMap = osdMaps.map
+        let osdMap = osdMaps.committed
         let metadata = try pool("metadata", call, in: osdMap)
         let data = try pool("data", call, in: osdMap)
         guard data.number != 0 else {
@@ -48,10 +48,9 @@ struct FSNewCommand: MDSMapCommands {
             named: name, metadataPool: metadata.number, dataPool: data.number, fscid: fscid,
             recover: recovers, at: environment.now)
         let statuses = try FSSettingCommands(service: service).set(settings, of: created, call, remarks)
-        osdMaps.tag(pool: data.number, as: "data", of: name)
-        osdMaps.tag(pool: metadata.number, as: "metadata", of: name)
-        osdMaps.prepareMetadataPool(metadata.number)
-        osdMaps.proposeNow()
+        osdMaps.tag(pool: data.number, as: "data", of: name, with: service)
+        osdMaps.tag(pool: metadata.number, as: "metadata", of: name, with: service)
+        osdMaps.prepareMetadataPool(metadata.number, with: service)
         if !recovers { assignRanks(of: created, name) }
         remarks += "new fs with metadata pool \(metadata.number) and data pool \(data.number)"
         remarks += statuses.map { "; \($0)" }.joined()

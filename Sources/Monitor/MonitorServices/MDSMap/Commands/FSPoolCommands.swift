@@ -30,7 +30,7 @@ struct FSPoolCommands: MDSMapCommands {
     }
 
     private func addDataPool(to filesystem: Filesystem, _ call: CommandCall) throws -> RequestOutcome {
-        let osdMap = osdMaps.map
+        let osdMap = osdMaps.committed
         let pool = try pool(call, in: osdMap)
         var remarks = ""
         if call.release >= .reef { try validator.checkPoolIsFree(pool, in: osdMap) }
@@ -41,15 +41,14 @@ struct FSPoolCommands: MDSMapCommands {
             return .propose(CommandReply(status: remarks), now: true)
         }
         try osdMaps.mustHaveSettledPools()
-        osdMaps.tag(pool: pool, as: "data", of: name)
-        osdMaps.proposeNow()
+        osdMaps.tag(pool: pool, as: "data", of: name, with: service)
         pending.modifyFilesystem(filesystem.fscid) { $0.mdsMap.dataPools.append(pool) }
         remarks += "added data pool \(pool) to fsmap"
         return .propose(CommandReply(status: remarks), now: true)
     }
 
     private func removeDataPool(from filesystem: Filesystem, _ call: CommandCall) throws -> RequestOutcome {
-        let pool = try pool(call, in: osdMaps.map)
+        let pool = try pool(call, in: osdMaps.committed)
         guard pool >= 0 else { throw CommandError(.invalid, "invalid pool id '\(pool)'") }
         guard filesystem.mdsMap.dataPools.first != pool else {
             throw CommandError(.invalid, "cannot remove default data pool")

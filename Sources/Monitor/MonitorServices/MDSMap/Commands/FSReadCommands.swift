@@ -67,7 +67,7 @@ struct FSReadCommands: MDSMapCommands {
         return try CephDecoder.decode(FSMap.self, from: value, named: "mdsmap/\(version)")
     }
 
-    private func poolName(_ pool: Int64) -> String { osdMaps.map.poolNames[pool] ?? "" }
+    private func poolName(_ pool: Int64) -> String { osdMaps.committed.poolNames[pool] ?? "" }
 
     private func list(_ filesystems: [MDSMap]) -> String {
         if filesystems.isEmpty { return "No filesystems enabled\n" }

@@ -44,7 +44,6 @@ struct FSRenameCommands: MDSMapCommands {
         try osdMaps.mustHaveSettledPools()
         if context.has(.offlineRename) { try checkOffline(filesystem, name) }
         setName(newName, to: filesystem)
-        osdMaps.proposeNow()
         return .done(
             "File system is renamed. cephx credentials authorized to old file system name need to be"
                 + " reauthorized to new file system name.")
@@ -67,8 +66,10 @@ struct FSRenameCommands: MDSMapCommands {
     }
 
     private func setName(_ name: String, to filesystem: Filesystem) {
-        for pool in filesystem.mdsMap.dataPools { osdMaps.tag(pool: pool, as: "data", of: name) }
-        osdMaps.tag(pool: filesystem.mdsMap.metadataPool, as: "metadata", of: name)
+        for pool in filesystem.mdsMap.dataPools {
+            osdMaps.tag(pool: pool, as: "data", of: name, with: service)
+        }
+        osdMaps.tag(pool: filesystem.mdsMap.metadataPool, as: "metadata", of: name, with: service)
         let now = environment.now
         pending.modifyFilesystem(filesystem.fscid) {
             $0.mdsMap.fsName = name
@@ -113,7 +114,6 @@ struct FSRenameCommands: MDSMapCommands {
         let swapsNumbers = try call.arguments.string("swap_fscids") == "yes"
         setName(names.1, to: first)
         setName(names.0, to: second)
-        osdMaps.proposeNow()
         if swapsNumbers { pending.swapFilesystemIDs(first.fscid, second.fscid) }
         return .done(
             "File system names \(swapsNumbers ? "and FSCIDs " : "") have been swapped; cephx credentials may need"

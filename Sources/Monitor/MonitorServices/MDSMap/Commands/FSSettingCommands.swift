@@ -281,7 +281,6 @@ struct FSSettingCommands: MDSMapCommands {
         try osdMaps.mustBeWriteable()
         let followers = setting.filesystem.mdsMap.info.values.filter { $0.state == .standbyReplay }
         for info in followers { service.failDaemon(info.globalID) }
-        if !followers.isEmpty { osdMaps.proposeNow() }
         setting.change { $0.allow(.allowStandbyReplay, false) }
         return .done()
     }

@@ -35,17 +35,22 @@ extension MDSMapCommands {
         write(prefix) { handler, call in
             let before = handler.pending
             do {
-                let outcome = try body(handler, call)
-                let problems =
-                    handler.service.settings.skipsSanity ? [] : handler.pending.problems(pending: true)
-                guard problems.isEmpty else {
-                    throw CommandError(.invalid, "refused: \(problems.joined(separator: "; "))")
+                return try handler.osdMaps.atomically {
+                    let outcome = try body(handler, call)
+                    try handler.checkIsConsistent()
+                    return outcome
                 }
-                return outcome
             } catch {
                 handler.pending = before
                 throw error
             }
+        }
+    }
+
+    private func checkIsConsistent() throws {
+        let problems = service.settings.skipsSanity ? [] : pending.problems(pending: true)
+        guard problems.isEmpty else {
+            throw CommandError(.invalid, "refused: \(problems.joined(separator: "; "))")
         }
     }
 

@@ -81,7 +81,6 @@ struct MDSWriteCommands: MDSMapCommands {
         try checkFailover(call, of: [gid])
         try osdMaps.mustBeWriteable()
         service.failDaemon(gid)
-        osdMaps.proposeNow()
         context.clusterLog(.info, "\(info.humanName) marked failed by \(call.session.authName)")
         return .done("failed mds gid \(gid)")
     }

@@ -106,10 +106,10 @@ struct CrushBucketCommands: OSDMapCommands {
         func subject(_ id: Int32) -> String {
             "item id \(id) name '\(name)' to location \(location.inBraces)"
         }
-        guard let present = map.crush.item(named: name) else {
+        guard let present = next.crush.item(named: name) else {
             throw CommandError(.noEntry, "item \(name) does not exist")
         }
-        guard map.crush.weight(of: present, at: location) == nil else {
+        guard next.crush.weight(of: present, at: location) == nil else {
             return .reply("no need to move \(subject(present)) in crush map")
         }
         return try changeCrush { crush in
@@ -157,7 +157,7 @@ struct CrushBucketCommands: OSDMapCommands {
 
     private func removeItem(_ call: CommandCall, unlinkOnly: Bool) throws -> RequestOutcome {
         let name = try call.arguments.string("name") ?? ""
-        guard let id = map.crush.item(named: name) else {
+        guard let id = next.crush.item(named: name) else {
             return .reply("device '\(name)' does not appear in the crush map")
         }
         var removed: Int32?
@@ -185,7 +185,7 @@ struct CrushBucketCommands: OSDMapCommands {
             removed = id
             return "removed item id \(id) name '\(name)' from crush map"
         }
-        if let removed, !unlinkOnly { pending.clearFlags(ofNode: removed) }
+        if let removed, !unlinkOnly { draft.clearFlags(ofNode: removed) }
         return outcome
     }
 }

@@ -25,11 +25,11 @@ struct CrushClassCommands: OSDMapCommands {
         write("osd crush class rename") { try $0.renameClass($1) },
         read("osd crush class ls") { handler, call in
             call.formatted(.jsonPretty) {
-                $0.strings("crush_classes", each: "class", handler.map.crush.classNames.map(\.value))
+                $0.strings("crush_classes", each: "class", handler.committed.crush.classNames.map(\.value))
             }
         },
         read("osd crush class ls-osd") { handler, call in
-            let osds = handler.map.crush.devices(ofClass: try call.arguments.string("class") ?? "")
+            let osds = handler.committed.crush.devices(ofClass: try call.arguments.string("class") ?? "")
             return call.byLinesIfPlain(
                 call.reply(plain: osds.map(String.init).joined(separator: "\n")) {
                     $0.ints("osds", each: "osd", osds)
@@ -43,7 +43,7 @@ struct CrushClassCommands: OSDMapCommands {
             guard case .success(let osd) = OSDName.parse(text) else {
                 throw CommandError(.invalid, "unable to parse osd id:'\(text)'")
             }
-            classes[osd] = map.crush.className(of: osd) ?? ""
+            classes[osd] = committed.crush.className(of: osd) ?? ""
         }
         var plain = classes.map { "osd.\($0.key) \($0.value)" }.joined(separator: "\n")
         if classes.count == 1 { plain = classes.first?.value ?? "" }
@@ -67,7 +67,7 @@ struct CrushClassCommands: OSDMapCommands {
     ) throws {
         for (position, text) in try call.arguments.strings("ids").enumerated() {
             if position == 0, ["any", "all", "*"].contains(text) {
-                for osd in map.osdNumbers where map.exists(osd) { try body(osd, true) }
+                for osd in next.osdNumbers where next.exists(osd) { try body(osd, true) }
                 return
             }
             switch OSDName.parse(text) {
@@ -88,7 +88,7 @@ struct CrushClassCommands: OSDMapCommands {
             var status = ""
             var updated: Set<Int32> = []
             try forEachNamedOSD(call, unreadable: { status += $0 }) { osd, isAll in
-                guard map.exists(osd) else {
+                guard next.exists(osd) else {
                     status += "osd.\(osd) does not exist. "
                     return
                 }
@@ -109,7 +109,7 @@ struct CrushClassCommands: OSDMapCommands {
             status += "set osd(s) \(Self.list(updated)) to class '\(name)'"
             // Every OSD sends this command when it starts. Ceph then puts the whole, unchanged CRUSH map into the next
             // incremental, which every other OSD must fetch.
-            if updated.isEmpty, call.request.session.name.type == .osd, crush == map.crush {
+            if updated.isEmpty, call.request.session.name.type == .osd, crush == next.crush {
                 throw CrushUnchanged(status: status)
             }
             return status
@@ -122,7 +122,7 @@ struct CrushClassCommands: OSDMapCommands {
             var updated: Set<Int32> = []
             func refuse(_ reason: String) throws { throw CommandError(.invalid, status + reason) }
             try forEachNamedOSD(call, unreadable: refuse) { osd, _ in
-                guard map.exists(osd) else {
+                guard next.exists(osd) else {
                     status += "osd.\(osd) does not exist. "
                     return
                 }
@@ -150,7 +150,7 @@ struct CrushClassCommands: OSDMapCommands {
 
     private func removeClass(_ call: CommandCall) throws -> RequestOutcome {
         guard let name = try call.arguments.string("class") else { throw CommandError.plain(.invalid) }
-        guard let id = map.crush.deviceClass(named: name) else { return .reply("") }
+        guard let id = next.crush.deviceClass(named: name) else { return .reply("") }
         return try changeCrush { crush in
             let rules = crush.rules(usingClass: id)
             guard rules.isEmpty else {
@@ -180,7 +180,7 @@ struct CrushClassCommands: OSDMapCommands {
 
     /// Names of the erasure code profiles that use a device class.
     private func profiles(withClass name: String) -> [String] {
-        map.erasureCodeProfiles.filter { $0.value["crush-device-class"] == name }.keys
+        next.erasureCodeProfiles.filter { $0.value["crush-device-class"] == name }.keys
     }
 
     private func renameClass(_ call: CommandCall) throws -> RequestOutcome {

@@ -41,7 +41,7 @@ struct CrushDeviceCommands: OSDMapCommands {
     /// - Parameter isSet: whether the OSD must already be in the CRUSH map.
     private func placeOSD(_ call: CommandCall, _ osd: Int32, isSet: Bool) throws -> RequestOutcome {
         let name = "osd.\(osd)"
-        guard map.exists(osd) else {
+        guard next.exists(osd) else {
             throw CommandError(
                 .noEntry, "\(name) does not exist. Create it before updating the crush map")
         }
@@ -50,7 +50,7 @@ struct CrushDeviceCommands: OSDMapCommands {
         let subject =
             "item id \(osd) name '\(name)' weight \(CommandValue.float(weight).text) at location"
             + " \(location.inBraces)"
-        guard !isSet || map.crush.itemExists(osd) else {
+        guard !isSet || next.crush.itemExists(osd) else {
             throw CommandError(.noEntry, "unable to set \(subject): does not exist")
         }
         return try changeCrush { crush in
@@ -71,7 +71,7 @@ struct CrushDeviceCommands: OSDMapCommands {
     private func createOrMove(_ call: CommandCall) throws -> RequestOutcome {
         let osd = try call.requiredOSD()
         let name = "osd.\(osd)"
-        guard map.exists(osd) else {
+        guard next.exists(osd) else {
             throw CommandError(
                 .noEntry, "\(name) does not exist.  create it before updating the crush map")
         }

@@ -19,24 +19,22 @@ struct CrushMapCommands: OSDMapCommands {
     ]
 
     func setCrushMap(_ call: CommandCall) throws -> RequestOutcome {
-        // The CRUSH version counts epochs, and the reply states it.
-        try service.drafts.reserveRound()
         let crush = try Self.parse(call.input)
         if let prior = try call.arguments.int("prior_version") {
             // This may be a retry of the last change.
-            if prior == Int64(map.crushVersion) - 1, encoded(crush) == encoded(map.crush) {
-                return .reply(String(map.crushVersion))
+            if prior == Int64(next.crushVersion) - 1, encoded(crush) == encoded(next.crush) {
+                return .reply(String(next.crushVersion))
             }
-            guard prior == Int64(map.crushVersion) else {
+            guard prior == Int64(next.crushVersion) else {
                 throw CommandError(
-                    .operationNotPermitted, "prior_version \(prior) != crush version \(map.crushVersion)")
+                    .operationNotPermitted, "prior_version \(prior) != crush version \(next.crushVersion)")
             }
         }
         try service.crushValidator.checkFeatures(of: crush)
         try checkRules(of: crush)
         try service.crushValidator.smokeTest(crush)
-        pending.setCrush(call.input)
-        return .propose(String(map.crushVersion &+ 1))
+        draft.setCrush(crush, encoded: call.input)
+        return .propose(String(next.crushVersion &+ 1))
     }
 
     private func encoded(_ crush: CrushMap) -> ByteBuffer {
@@ -59,7 +57,7 @@ struct CrushMapCommands: OSDMapCommands {
 
     /// Checks that every pool's rule exists and fits the pool (`OSDMap::validate_crush_rules`).
     private func checkRules(of crush: CrushMap) throws {
-        for (id, pool) in map.pools {
+        for (id, pool) in next.pools {
             let number = Int(pool.crushRule)
             guard let rule = crush.rule(number) else {
                 throw CommandError(

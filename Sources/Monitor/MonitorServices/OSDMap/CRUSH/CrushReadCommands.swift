@@ -10,24 +10,24 @@ struct CrushReadCommands: OSDMapCommands {
     static let commands: [Command] = [
         read("osd crush dump") { handler, call in
             call.formattedWithNewline { formatter in
-                formatter.object("crush_map") { handler.map.crush.dump(to: &$0) }
+                formatter.object("crush_map") { handler.committed.crush.dump(to: &$0) }
             }
         },
         read("osd crush show-tunables") { handler, call in
             call.formattedWithNewline { formatter in
-                formatter.object("crush_map_tunables") { handler.map.crush.dumpTunables(to: &$0) }
+                formatter.object("crush_map_tunables") { handler.committed.crush.dumpTunables(to: &$0) }
             }
         },
         read("osd crush get-tunable") { handler, call in
             let name = try call.arguments.required("tunable")
             guard name == "straw_calc_version" else { throw CommandError(.invalid, "") }
-            let value = handler.map.crush.tunables.strawCalcVersion
+            let value = handler.committed.crush.tunables.strawCalcVersion
             return call.reply(plain: "\(value)\n") { formatter in
                 formatter.object("tunable") { $0.int(name, value) }
             }
         },
         read("osd crush ls") { handler, call in
-            let crush = handler.map.crush
+            let crush = handler.committed.crush
             guard let name = try call.arguments.string("node") else {
                 throw CommandError(.invalid, "no node specified")
             }

@@ -10,7 +10,7 @@ struct CrushRuleCommands: OSDMapCommands {
         ruleList("osd crush rule list"),
         ruleList("osd crush rule ls"),
         read("osd crush rule ls-by-class") { handler, call in
-            let crush = handler.map.crush
+            let crush = handler.committed.crush
             let name = try call.arguments.string("class") ?? ""
             guard !name.isEmpty else { throw CommandError(.invalid, "no class specified") }
             guard let id = crush.deviceClass(named: name) else {
@@ -22,7 +22,7 @@ struct CrushRuleCommands: OSDMapCommands {
             }
         },
         read("osd crush rule dump") { handler, call in
-            let crush = handler.map.crush
+            let crush = handler.committed.crush
             let name = try call.arguments.string("name") ?? ""
             guard !name.isEmpty else {
                 return call.formattedWithNewline { $0.array("rules", crush.dumpRules) }
@@ -47,7 +47,7 @@ struct CrushRuleCommands: OSDMapCommands {
 
     private static func ruleList(_ prefix: String) -> Command {
         read(prefix) { handler, call in
-            let crush = handler.map.crush
+            let crush = handler.committed.crush
             let numbers = crush.rules.indices.filter { crush.rules[$0] != nil }
             let names = numbers.map { crush.ruleNames[Int32($0)] ?? "" }
             return call.reply(plain: names.map { $0 + "\n" }.joined()) {
@@ -62,7 +62,7 @@ struct CrushRuleCommands: OSDMapCommands {
         let name = try call.arguments.string("name") ?? ""
         let root = try call.arguments.string("root") ?? ""
         let type = try call.arguments.string("type") ?? ""
-        guard map.crush.rule(named: name) == nil else { return .reply("rule \(name) already exists") }
+        guard next.crush.rule(named: name) == nil else { return .reply("rule \(name) already exists") }
         return try changeCrush { crush in
             guard mode == "firstn" || mode == "indep" else {
                 throw CommandError(.invalid, "unknown mode \(mode)")
@@ -84,21 +84,21 @@ struct CrushRuleCommands: OSDMapCommands {
         guard !name.isEmpty else { throw CommandError(.invalid, "a CRUSH rule must have a name") }
         let given = try call.arguments.string("profile") ?? ""
         let profile = given.isEmpty ? "default" : given
-        if profile == "default", !map.erasureCodeProfiles.contains(profile) {
+        if profile == "default", !next.erasureCodeProfiles.contains(profile) {
             let fields = try service.erasureCodes.code(of: try service.erasureCodes.defaultProfile).profile
             service.erasureCodes.addProfile(profile, fields)
             throw Retry.whenCommitted
         }
-        guard map.crush.rule(named: name) == nil else { return .reply("rule \(name) already exists") }
+        guard next.crush.rule(named: name) == nil else { return .reply("rule \(name) already exists") }
         let number = try service.poolRules.makeErasureRule(named: name, profile: profile)
         return .propose("created rule \(name) at \(number)")
     }
 
     private func removeRule(_ call: CommandCall) throws -> RequestOutcome {
         let name = try call.arguments.string("name") ?? ""
-        guard let number = map.crush.rule(named: name) else { return .reply("rule \(name) does not exist") }
+        guard let number = next.crush.rule(named: name) else { return .reply("rule \(name) does not exist") }
         return try changeCrush { crush in
-            guard !map.pools.contains(where: { Int($0.value.crushRule) == number }) else {
+            guard !next.pools.contains(where: { Int($0.value.crushRule) == number }) else {
                 let rule = call.release >= .reef ? "rule \(name) (\(number))" : "ruleset \(name) \(number)"
                 throw CommandError(.busy, "crush \(rule) is in use")
             }

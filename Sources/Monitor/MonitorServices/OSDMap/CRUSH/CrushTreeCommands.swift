@@ -12,9 +12,9 @@ struct CrushTreeCommands: OSDMapCommands {
             let withShadows =
                 try call.arguments.boolOrString("show_shadow")
                 || call.arguments.string("shadow") == "--show-shadow"
-            let crush = handler.map.crush
+            let crush = handler.committed.crush
             let tree = CrushTree(crush, roots: withShadows ? crush.roots : crush.nonShadowRoots)
-            let names = handler.map.poolNames
+            let names = handler.committed.poolNames
             return call.reply(plain: tree.table(poolNames: names)) { formatter in
                 formatter.object("crush_tree") { tree.dump(poolNames: names, to: &$0) }
             }
@@ -25,7 +25,7 @@ struct CrushTreeCommands: OSDMapCommands {
         cachedRead("osd tree-from") { handler, call in
             let map = try handler.shownMap(call)
             let name = try call.arguments.string("bucket") ?? ""
-            guard let id = handler.map.crush.item(named: name) else {
+            guard let id = handler.committed.crush.item(named: name) else {
                 throw CommandError(.noEntry, "bucket '\(name)' does not exist")
             }
             guard id < 0 else { throw CommandError(.invalid, "\"\(name)\" is not a bucket") }
@@ -38,7 +38,7 @@ struct CrushTreeCommands: OSDMapCommands {
                 throw CommandError(.noEntry, "\"\(name)\" does not exist")
             }
             // Only OSDs that exist in the present map.
-            let osds = map.crush.devices(below: root).filter(handler.map.exists)
+            let osds = map.crush.devices(below: root).filter(handler.committed.exists)
             return call.reply(plain: osds.map(String.init).joined(separator: "\n")) {
                 $0.ints("osds", each: "osd", osds)
             }.byLines()

@@ -9,18 +9,17 @@ struct CrushValidator: OSDMapComponent {
 
     /// Checks that the cluster's clients and daemons can use a CRUSH map (`validate_crush_against_features`).
     func checkFeatures(of crush: CrushMap) throws {
-        var incremental = pending.incremental
-        incremental.crush = context.encoded(crush, features: context.quorum.terms.features)
-        let next = try map.applying(incremental)
-        let required = next.requireMinCompatClient
-        guard required == .unknown || next.minCompatClient <= required else {
+        var changed = next
+        changed.crush = crush
+        let required = changed.requireMinCompatClient
+        guard required == .unknown || changed.minCompatClient <= required else {
             throw CommandError(
                 .invalid,
-                "new crush map requires client version \(next.minCompatClient) but"
+                "new crush map requires client version \(changed.minCompatClient) but"
                     + " require_min_compat_client is \(required)")
         }
-        let features = next.requiredFeatures(of: .mon).features.union(
-            next.requiredFeatures(of: .osd).features)
+        let features = changed.requiredFeatures(of: .mon).features.union(
+            changed.requiredFeatures(of: .osd).features)
         do {
             try service.checkClusterFeatures(features)
         } catch let error as CommandError {
@@ -34,7 +33,7 @@ struct CrushValidator: OSDMapComponent {
     /// Tries all rules of a new map, each with the size of its largest pool.
     func smokeTest(_ crush: CrushMap) throws {
         let sizes = Dictionary(
-            map.pools.values.map { (Int($0.crushRule), Int($0.size)) }, uniquingKeysWith: max)
+            next.pools.values.map { (Int($0.crushRule), Int($0.size)) }, uniquingKeysWith: max)
         let trials = crush.rules.indices.filter { crush.rule($0) != nil }.map {
             (rule: $0, devices: max(sizes[$0] ?? 0, Self.usualDevices))
         }
@@ -43,7 +42,7 @@ struct CrushValidator: OSDMapComponent {
 
     /// Tries the rule that a pool is to have, with the size that it is to have.
     func smokeTest(rule: Int, size: Int) throws {
-        try smokeTest(try service.pendingCrush(), [(rule, size)])
+        try smokeTest(next.crush, [(rule, size)])
     }
 
     private func smokeTest(_ crush: CrushMap, _ trials: [(rule: Int, devices: Int)]) throws {

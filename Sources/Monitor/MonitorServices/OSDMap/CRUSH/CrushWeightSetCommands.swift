@@ -8,15 +8,15 @@ struct CrushWeightSetCommands: OSDMapCommands {
 
     static let commands: [Command] = [
         read("osd crush weight-set ls") { handler, call in
-            let keys = handler.map.crush.chooseArgs.keys
-            let pools = keys.filter { $0 >= 0 }.map { handler.map.poolNames[$0] ?? "" }
+            let keys = handler.committed.crush.chooseArgs.keys
+            let pools = keys.filter { $0 >= 0 }.map { handler.committed.poolNames[$0] ?? "" }
             let names = (keys.contains(CrushChooseArgs.defaultIndex) ? ["(compat)"] : []) + pools
             return call.reply(plain: names.map { $0 + "\n" }.joined()) {
                 $0.strings("weight_sets", each: "pool", names)
             }
         },
         read("osd crush weight-set dump") { handler, call in
-            call.formatted(.jsonPretty) { handler.map.crush.dumpChooseArgs(to: &$0) }
+            call.formatted(.jsonPretty) { handler.committed.crush.dumpChooseArgs(to: &$0) }
         },
         write("osd crush weight-set create-compat") { handler, call in
             try handler.createWeightSet(call, isCompat: true)
@@ -47,7 +47,7 @@ struct CrushWeightSetCommands: OSDMapCommands {
 
     private func weightSetPool(_ call: CommandCall) throws -> (number: Int64, pool: PGPool, name: String) {
         let name = try call.arguments.string("pool") ?? ""
-        guard let number = map.pool(named: name), let pool = map.pools[number] else {
+        guard let number = next.pool(named: name), let pool = next.pools[number] else {
             throw CommandError(.noEntry, "pool '\(name)' not found")
         }
         return (number, pool, name)
@@ -80,7 +80,7 @@ struct CrushWeightSetCommands: OSDMapCommands {
     }
 
     private func checkClientsKnowWeightSets() throws {
-        let required = map.requireMinCompatClient
+        let required = next.requireMinCompatClient
         guard required == .unknown || required >= .luminous else {
             throw CommandError(
                 .operationNotPermitted,

@@ -18,8 +18,21 @@ struct BlocklistCommands: OSDMapCommands {
     ]
 
     private func clearBlocklist() -> RequestOutcome {
-        pending.clearBlocklist(of: map)
+        draft.clearBlocklist(of: next)
         return .propose(" removed all blocklist entries")
+    }
+
+    /// - Returns: whether any entry has expired. An entry that was added again in this round stays until the next one.
+    func expireEntries() -> Bool {
+        let now = context.earliestNow
+        for (address, time) in next.blocklist where time < now && !pending.newBlocklist.contains(address) {
+            draft.unblocklist(address, isRange: false)
+        }
+        for (range, time) in next.rangeBlocklist
+        where time < now && !pending.newRangeBlocklist.contains(range) {
+            draft.unblocklist(range, isRange: true)
+        }
+        return !draft.isEmpty
     }
 
     private func changeBlocklist(_ call: CommandCall) throws -> RequestOutcome {
@@ -35,7 +48,7 @@ struct BlocklistCommands: OSDMapCommands {
         case "add":
             let seconds = try call.arguments.float("expire") ?? settings.blocklistExpiry
             let expires = context.latestNow.advanced(by: Duration(seconds: seconds))
-            pending.blocklist(address, isRange: isRange, until: expires)
+            draft.blocklist(address, isRange: isRange, until: expires)
             return .propose(
                 "blocklisting \(address) until \(expires) (\(CephNumber.general(seconds)) sec)")
         case "rm": return remove(address, isRange: isRange)
@@ -44,9 +57,9 @@ struct BlocklistCommands: OSDMapCommands {
     }
 
     private func remove(_ address: EntityAddress, isRange: Bool) -> RequestOutcome {
-        let isListed = isRange ? map.rangeBlocklist.contains(address) : map.blocklist.contains(address)
+        let isListed = isRange ? next.rangeBlocklist.contains(address) : next.blocklist.contains(address)
         guard isListed else { return .reply("\(address) isn't blocklisted") }
-        pending.unblocklist(address, isRange: isRange)
+        draft.unblocklist(address, isRange: isRange)
         return .propose("un-blocklisting \(address)")
     }
 

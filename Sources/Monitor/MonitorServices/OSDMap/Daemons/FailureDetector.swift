@@ -29,14 +29,15 @@ package final class FailureDetector: OSDMapComponent {
         if request.isForwarded, isKept, isFailure != sessionReports.contains(target, by: reporter) {
             return true
         }
-        if !map.exists(reporter) || !service.addresses(of: reporter).legacyEquals(request.session.addresses)
-            || map.isDown(reporter) && isFailure
+        if !committed.exists(reporter)
+            || !service.addresses(of: reporter).legacyEquals(request.session.addresses)
+            || committed.isDown(reporter) && isFailure
         {
             try service.publisher.sendLatest(request, from: message.epoch &+ 1)
             return true
         }
         if isObsolete(message) {
-            if message.epoch < map.epoch {
+            if message.epoch < committed.epoch {
                 try service.publisher.sendLatest(request, from: message.epoch &+ 1)
             }
             return true
@@ -59,7 +60,7 @@ package final class FailureDetector: OSDMapComponent {
     /// A report is not answered: a peon would keep an open request, and replay it after the next election.
     func prepare(_ message: MOSDFailure, _ request: Request) -> RequestOutcome {
         let target = message.targetOSD
-        guard let reporter = service.sender(of: request), map.isUp(target) else { return .replied }
+        guard let reporter = service.sender(of: request), committed.isUp(target) else { return .replied }
         reports.lead(in: context.quorum.epoch)
         guard message.flags.contains(.failed) else {
             context.clusterLog(
@@ -87,17 +88,17 @@ package final class FailureDetector: OSDMapComponent {
     /// Whether the reported process of the OSD is down, or was replaced.
     private func isObsolete(_ message: MOSDFailure) -> Bool {
         let target = message.targetOSD
-        return map.isDown(target) || service.addresses(of: target) != message.targetAddresses
-            || map.osdInfos[Int(target)].upFrom > message.epoch
+        return committed.isDown(target) || service.addresses(of: target) != message.targetAddresses
+            || committed.osdInfos[Int(target)].upFrom > message.epoch
     }
 
     /// Marks an OSD down immediately: nothing listens at its address, so it is certainly dead.
     private func forceFailure(of osd: Int32, by reporter: Int32) {
-        guard !(pending.newState[osd]?.contains(.up) ?? false) else { return }
-        pending.toggle(osd, .up)
-        let epoch = pending.epoch
-        pending.withXInfo(of: osd, in: map) { $0.deadEpoch = epoch }
-        context.clusterLog(
+        guard next.isUp(osd) else { return }
+        draft.toggle(osd, .up)
+        let epoch = next.epoch
+        draft.withXInfo(of: osd, in: next) { $0.deadEpoch = epoch }
+        logIfKept(
             .info,
             "osd.\(osd) failed (\(service.facts.parents.locationText(of: osd))) (connection refused reported by"
                 + " osd.\(reporter))")
@@ -105,7 +106,7 @@ package final class FailureDetector: OSDMapComponent {
 
     /// Drops the reports about OSDs that are down by now, and sends the reporters the map that shows it.
     func settleFailures() {
-        for osd in reports.targets where !map.isUp(osd) { reports.remove(osd) }
+        for osd in reports.targets where !committed.isUp(osd) { reports.remove(osd) }
         var remaining = sessionReports
         let settled = remaining.take { isObsolete($0.message) }
         sessionReports = remaining
@@ -148,11 +149,13 @@ package final class FailureDetector: OSDMapComponent {
     /// The time in seconds after which a silent OSD counts as failed (`get_grace_time`).
     private func graceTime(of osd: Int32, failedFor: Double, _ reporters: [Int32]) -> Double {
         let grace = Double(settings.heartbeatGrace)
-        guard settings.adjustsHeartbeatGrace, map.osdXInfos.indices.contains(Int(osd)) else { return grace }
-        let own = service.policy.laggyGrace(map.osdXInfos[Int(osd)], after: failedFor)
+        guard settings.adjustsHeartbeatGrace, committed.osdXInfos.indices.contains(Int(osd)) else {
+            return grace
+        }
+        let own = service.policy.laggyGrace(committed.osdXInfos[Int(osd)], after: failedFor)
         var peers = 0.0
         for reporter in reporters {
-            let info = map.osdXInfos[Int(reporter)]
+            let info = committed.osdXInfos[Int(reporter)]
             peers += service.policy.laggyGrace(info, after: environment.now.since(info.downStamp).inSeconds)
         }
         return grace + own + peers / Double(max(1, reporters.count))
@@ -161,8 +164,8 @@ package final class FailureDetector: OSDMapComponent {
     /// Marks an OSD down if enough others, in different failure domains, have reported it for long enough
     /// (`check_failure`).
     private func checkFailure(of osd: Int32) -> Bool {
-        if pending.newState[osd]?.contains(.up) ?? false { return true }
-        for reporter in reports.reporters(of: osd) where !map.exists(reporter) {
+        guard next.isUp(osd) else { return true }
+        for reporter in reports.reporters(of: osd) where !committed.exists(reporter) {
             reports.cancel(osd, by: reporter)
         }
         guard let since = reports.failedSince(osd) else { return false }
@@ -176,8 +179,8 @@ package final class FailureDetector: OSDMapComponent {
         let failedFor = (environment.monotonicTime - since).inSeconds
         let grace = graceTime(of: osd, failedFor: failedFor, reporters)
         guard failedFor >= grace else { return false }
-        pending.toggle(osd, .up)
-        context.clusterLog(
+        draft.toggle(osd, .up)
+        logIfKept(
             .info,
             "osd.\(osd) failed (\(service.facts.parents.locationText(of: osd))) (\(locations.count) reporters from different"
                 + " \(level) after \(CephNumber.fixed(failedFor, precision: 6)) >= grace"

@@ -31,26 +31,26 @@ package struct OSDBootHandler: OSDMapComponent {
                 "disallowing boot of \(reason.kind) \(session.name) \(session.addresses) \(reason.text)")
             return true
         }
-        guard map.allowCrimson || message.metadata["osd_type"] != "crimson" else {
+        guard committed.allowCrimson || message.metadata["osd_type"] != "crimson" else {
             context.clusterLog(.info, Self.crimsonRefusal)
             return true
         }
         let start = message.superblock.currentEpoch &+ 1
         if service.isFromUpOSD(request),
-            map.clusterAddresses[Int(osd)].legacyEquals(message.clusterAddresses)
+            committed.clusterAddresses[Int(osd)].legacyEquals(message.clusterAddresses)
         {
             try service.publisher.sendLatest(request, from: start)
             return true
         }
-        if map.exists(osd) {
-            let uuid = map.osdUUIDs[Int(osd)]
+        if committed.exists(osd) {
+            let uuid = committed.osdUUIDs[Int(osd)]
             if !uuid.isZero, uuid != message.superblock.osdFSID {
                 environment.log(
                     7, .mon,
                     "boot of osd.\(osd) ignored: its uuid is \(message.superblock.osdFSID), not \(uuid)")
                 return true
             }
-            if map.osdInfos[Int(osd)].upFrom > message.paxos.version,
+            if committed.osdInfos[Int(osd)].upFrom > message.paxos.version,
                 service.addresses(of: osd).legacyEquals(session.addresses)
             {
                 try service.publisher.sendLatest(request, from: start)
@@ -89,7 +89,7 @@ package struct OSDBootHandler: OSDMapComponent {
         if let (kind, oldest) = tooNew(features) {
             return ("\(kind)+ OSD", "because require_osd_release < \(oldest)")
         }
-        if map.requireOSDRelease >= .luminous, map.flags.contains(.pgLogHardLimit),
+        if committed.requireOSDRelease >= .luminous, committed.flags.contains(.pgLogHardLimit),
             !features.contains(.osdPGLogHardLimit)
         {
             return (
@@ -97,7 +97,7 @@ package struct OSDBootHandler: OSDMapComponent {
                 "because 'pglog_hardlimit' osdmap flag is set and OSD lacks the OSD_PGLOG_HARDLIMIT feature"
             )
         }
-        if map.stretchModeEnabled, !features.contains(.stretchMode) {
+        if committed.stretchModeEnabled, !features.contains(.stretchMode) {
             return ("OSD", "because stretch mode is on and OSD lacks support")
         }
         return nil
@@ -111,23 +111,20 @@ package struct OSDBootHandler: OSDMapComponent {
                 $0.release >= .octopus && $0.release <= min(context.release, features.readableRelease)
             }
             .map { ($0, CephRelease(rawValue: $0.release.rawValue - 2)) }
-            .first { [map] in map.requireOSDRelease < $1 && features.contains($0.connections) }
+            .first { [committed] in committed.requireOSDRelease < $1 && features.contains($0.connections) }
             .map { ($0.release, $1) }
     }
 
     func prepare(_ message: MOSDBoot, _ request: Request) throws -> RequestOutcome {
-        guard let osd = service.sender(of: request), osd >= 0, osd < map.maxOSD else {
-            environment.log(1, .mon, "boot from \(request.session.name) >= max_osd \(map.maxOSD)")
+        guard let osd = service.sender(of: request), osd >= 0, osd < next.maxOSD else {
+            environment.log(1, .mon, "boot from \(request.session.name) >= max_osd \(next.maxOSD)")
             return .replied
         }
-        if map.isUp(osd) {
+        if committed.isUp(osd) || next.isUp(osd) {
             // The map still has the OSD's previous process as up, so mark that process down first.
-            pending.toggle(osd, .up)
+            if committed.isUp(osd), next.isUp(osd) { draft.toggle(osd, .up) }
             return .retry(.whenCommitted)
         }
-        if pending.newUpClient.contains(osd) { return .retry(.whenCommitted) }
-        // The boot was checked against the committed map.
-        guard pending.incremental.admitsBoot(of: osd, on: map) else { throw service.drafts.nextRound() }
         markUp(osd, message, request)
         let (name, addresses) = (request.session.name, request.session.addresses)
         return .changed { [self] in
@@ -138,40 +135,42 @@ package struct OSDBootHandler: OSDMapComponent {
 
     private func markUp(_ osd: Int32, _ message: MOSDBoot, _ request: Request) {
         let block = message.superblock
-        pending.markUp(
+        draft.markUp(
             osd, client: request.session.addresses, cluster: message.clusterAddresses,
             heartbeats: (message.heartbeatBackAddresses, message.heartbeatFrontAddresses))
-        service.timeouts.noteBoot(of: osd)
-        if !map.exists(osd) || map.osdUUIDs[Int(osd)] != block.osdFSID {
-            pending.setUUID(of: osd, to: block.osdFSID)
+        if !next.exists(osd) || next.osdUUIDs[Int(osd)] != block.osdFSID {
+            draft.setUUID(of: osd, to: block.osdFSID)
         }
-        let info = map.osdInfos[Int(osd)]
+        let info = next.osdInfos[Int(osd)]
         // An OSD without any maps has lost its old data. An OSD that may have maps is not marked lost; if its data is
         // gone, its PGs wait for `osd lost`.
-        if block.hasMaps == false, map.exists(osd), info.upFrom > info.lostAt {
-            pending.setLostEpoch(of: osd, to: map.epoch)
+        if block.hasMaps == false, next.exists(osd), info.upFrom > info.lostAt {
+            draft.setLostEpoch(of: osd, to: committed.epoch)
         }
-        service.metadataStore.set(message.metadata, of: osd)
+        ifKept {
+            service.timeouts.noteBoot(of: osd)
+            service.metadataStore.set(message.metadata, of: osd)
+        }
         if block.mounted > info.lastCleanBegin
             || (block.mounted == info.lastCleanBegin && block.cleanThrough > info.lastCleanEnd)
         {
-            pending.setCleanInterval(of: osd, to: Pair(block.mounted, block.cleanThrough))
+            draft.setCleanInterval(of: osd, to: Pair(block.mounted, block.cleanThrough))
         }
         updateLagginess(of: osd, isFirstBoot: message.bootEpoch == 0)
         let features = message.features != 0 ? message.features : request.session.features.rawValue
-        pending.withXInfo(of: osd, in: map) { $0.features = features }
+        draft.withXInfo(of: osd, in: next) { $0.features = features }
         markInIfWanted(osd)
     }
 
     /// Marks an OSD up as if it had booted, for a ``MonitorSandbox``.
     package func simulateBoot(of osd: Int32) {
-        guard map.exists(osd), !map.isUp(osd), !map.isDestroyed(osd), service.policy.mayMarkUp(osd) else {
+        guard next.exists(osd), !next.isUp(osd), !next.isDestroyed(osd), service.policy.mayMarkUp(osd) else {
             return
         }
         let addresses = EntityAddressVector()
-        pending.markUp(osd, client: addresses, cluster: addresses, heartbeats: (addresses, addresses))
+        draft.markUp(osd, client: addresses, cluster: addresses, heartbeats: (addresses, addresses))
         let features = CephFeatures.all(of: context.release).rawValue
-        pending.withXInfo(of: osd, in: map) { if $0.features == 0 { $0.features = features } }
+        draft.withXInfo(of: osd, in: next) { if $0.features == 0 { $0.features = features } }
         markInIfWanted(osd)
     }
 
@@ -180,7 +179,7 @@ package struct OSDBootHandler: OSDMapComponent {
     private func updateLagginess(of osd: Int32, isFirstBoot: Bool) {
         let weight = settings.laggyWeight
         let (now, most) = (environment.now, settings.laggyMaxInterval)
-        pending.withXInfo(of: osd, in: map) { info in
+        draft.withXInfo(of: osd, in: next) { info in
             func interval(_ value: Double) -> UInt32 { UInt32(min(max(value, 0), 1e9)) }
             if isFirstBoot {
                 info.laggyProbability = Float(Double(info.laggyProbability) * (1 - weight))
@@ -197,17 +196,16 @@ package struct OSDBootHandler: OSDMapComponent {
     }
 
     private func markInIfWanted(_ osd: Int32) {
-        var state: OSDState = map.exists(osd) ? map.state(of: osd) : .new
-        state.formSymmetricDifference(pending.newState[osd] ?? [])
+        let state: OSDState = next.exists(osd) ? next.state(of: osd) : .new
         let isWanted =
             settings.marksAutoOutIn && state.contains(.autoOut)
             || settings.marksNewIn && state.contains(.new) || settings.marksIn
         guard isWanted, service.policy.mayMarkIn(osd) else { return }
         var weight = OSDWeight.in
-        pending.withXInfo(of: osd, in: map) {
+        draft.withXInfo(of: osd, in: next) {
             if $0.oldWeight > 0 { weight = $0.oldWeight }
             $0.oldWeight = 0
         }
-        pending.setWeight(of: osd, to: weight)
+        draft.setWeight(of: osd, to: weight)
     }
 }

@@ -30,10 +30,10 @@ struct OSDLifecycleCommands: OSDMapCommands {
                 "are you SURE?  this might mean real, permanent data loss.  pass --yes-i-really-mean-it if"
                     + " you really do.")
         }
-        guard map.exists(osd) else { throw CommandError(.noEntry, "osd.\(osd) does not exist") }
-        guard map.isDown(osd) else { throw CommandError(.busy, "osd.\(osd) is not down") }
-        let epoch = map.osdInfos[Int(osd)].downAt
-        pending.setLostEpoch(of: osd, to: epoch)
+        guard next.exists(osd) else { throw CommandError(.noEntry, "osd.\(osd) does not exist") }
+        guard next.isDown(osd) else { throw CommandError(.busy, "osd.\(osd) is not down") }
+        let epoch = next.osdInfos[Int(osd)].downAt
+        draft.setLostEpoch(of: osd, to: epoch)
         return .propose("marked osd lost in epoch \(epoch)")
     }
 
@@ -50,17 +50,17 @@ struct OSDLifecycleCommands: OSDMapCommands {
                     + " permanent data loss, as well as deletion of cephx and lockbox keys. Pass"
                     + " --yes-i-really-mean-it if you really do.")
         }
-        guard map.exists(osd) else { return .reply("osd.\(osd) does not exist") }
-        guard !map.isUp(osd) else { throw CommandError(.busy, "osd.\(osd) is not `down`.") }
-        if how == .destroy, map.isDestroyed(osd) { return .reply("destroyed osd.\(osd)") }
-        if how == .purgeNew, !map.state(of: osd).contains(.new) {
+        guard next.exists(osd) else { return .reply("osd.\(osd) does not exist") }
+        guard !next.isUp(osd) else { throw CommandError(.busy, "osd.\(osd) is not `down`.") }
+        if how == .destroy, next.isDestroyed(osd) { return .reply("destroyed osd.\(osd)") }
+        if how == .purgeNew, !next.state(of: osd).contains(.new) {
             throw CommandError(.operationNotPermitted, "osd.\(osd) is not new")
         }
         if how == .destroy {
             try destroy(osd)
             return .propose(CommandReply(status: "destroyed osd.\(osd)"), now: true)
         }
-        var crush = try service.pendingCrush()
+        var crush = next.crush
         do {
             try crush.removeItem(osd)
         } catch let error as CrushEditError where error.code == .notFound {
@@ -68,16 +68,16 @@ struct OSDLifecycleCommands: OSDMapCommands {
         } catch {
             throw CommandError(.invalid, "error removing osd.\(osd) from crush")
         }
-        if !map.isDestroyed(osd) { try destroy(osd) }
+        if !next.isDestroyed(osd) { try destroy(osd) }
         _ = removeFromMap(osd)
-        service.setPendingCrush(crush)
+        draft.setCrush(crush)
         return .propose(CommandReply(status: "purged osd.\(osd)"), now: true)
     }
 
     /// Removes the keys and the UUID of an OSD. Its id stays in use.
     private func destroy(_ osd: Int32) throws {
-        try service.secretStore.removeSecrets(of: osd, uuid: map.osdUUIDs[Int(osd)])
-        pending.destroy(osd)
+        try service.secretStore.removeSecrets(of: osd, uuid: next.osdUUIDs[Int(osd)])
+        draft.destroy(osd)
     }
 
     // MARK: Creating
@@ -96,7 +96,7 @@ struct OSDLifecycleCommands: OSDMapCommands {
             uuid = parsed
             id = given
         }
-        if let id, map.isDestroyed(id) {
+        if let id, next.isDestroyed(id) {
             throw CommandError(
                 .invalid, "ceph osd create has been deprecated. Please use ceph osd new instead.")
         }
@@ -120,14 +120,14 @@ struct OSDLifecycleCommands: OSDMapCommands {
         }
         let input = call.input.cephText
         let parameters = try FieldText.fields(in: input, of: "the file")
-        let isRecreated = wanted.map(map.isDestroyed) ?? false
+        let isRecreated = wanted.map(next.isDestroyed) ?? false
         if let existing = try existingOSD(wanted, uuid, mustNotExist: !isRecreated) {
             // This is a retry if the secrets match.
             try service.secretStore.checkSecrets(
                 OSDSecrets(parameters, osd: existing, uuid: uuid), areKnown: true)
             return .reply(created(existing, call))
         }
-        if let wanted, map.exists(wanted), !isRecreated {
+        if let wanted, next.exists(wanted), !isRecreated {
             throw CommandError(.invalid, "OSD \(wanted) has not yet been destroyed")
         }
         let osd = wanted ?? allocateID()
@@ -136,11 +136,11 @@ struct OSDLifecycleCommands: OSDMapCommands {
         try service.secretStore.checkSecrets(secrets, areKnown: false)
         try service.secretStore.addSecrets(secrets)
         if isRecreated {
-            pending.toggle(osd, .destroyed)
-            if !map.state(of: osd).contains(.new) { pending.toggle(osd, .new) }
+            draft.toggle(osd, .destroyed)
+            if !next.state(of: osd).contains(.new) { draft.toggle(osd, .new) }
             // Some clusters have the `up` bit set for OSDs that do not exist.
-            if map.state(of: osd).contains(.up) { pending.toggle(osd, .up) }
-            pending.setUUID(of: osd, to: uuid)
+            if next.state(of: osd).contains(.up) { draft.toggle(osd, .up) }
+            draft.setUUID(of: osd, to: uuid)
         } else {
             _ = try add(osd, uuid)
             try setDeviceClass(of: osd, to: parameters["crush_device_class"] ?? "")
@@ -158,14 +158,14 @@ struct OSDLifecycleCommands: OSDMapCommands {
     /// The existing OSD that matches the request (`validate_osd_create`).
     private func existingOSD(_ id: Int32?, _ uuid: CephUUID, mustNotExist: Bool) throws -> Int32? {
         guard !uuid.isZero else { return nil }
-        if let existing = map.osd(withUUID: uuid) {
+        if let existing = next.osd(withUUID: uuid) {
             if let id, id != existing {
                 throw CommandError(.exists, "uuid \(uuid) already in use for different id \(existing)")
             }
             return existing
         }
         guard let id else { return nil }
-        if mustNotExist, map.exists(id) {
+        if mustNotExist, next.exists(id) {
             throw CommandError(.invalid, "id \(id) already in use and does not match uuid \(uuid)")
         }
         return nil
@@ -173,30 +173,30 @@ struct OSDLifecycleCommands: OSDMapCommands {
 
     /// The lowest free OSD id (`_allocate_osd_id`).
     private func allocateID() -> Int32 {
-        let map = map
-        return map.osdNumbers.first { !map.exists($0) } ?? map.maxOSD
+        let next = next
+        return next.osdNumbers.first { !next.exists($0) } ?? next.maxOSD
     }
 
     private func add(_ osd: Int32, _ uuid: CephUUID) throws -> Int32 {
         try checkNumber(osd)
-        pending.addOSD(osd, uuid: uuid, to: map)
+        draft.addOSD(osd, uuid: uuid, to: next)
         return osd
     }
 
     /// Rejects very high OSD ids: the map has an entry for every id below the highest.
     private func checkNumber(_ osd: Int32) throws {
-        guard Int64(osd) >= settings.maxOSD, osd >= map.maxOSD else { return }
+        guard Int64(osd) >= settings.maxOSD, osd >= next.maxOSD else { return }
         throw CommandError(
             .invalid, "osd.\(osd) is out of range: mon_max_osd allows numbers below \(settings.maxOSD)")
     }
 
     private func setDeviceClass(of osd: Int32, to name: String) throws {
         guard !name.isEmpty else { return }
-        var crush = try service.pendingCrush()
+        var crush = next.crush
         crush.maxDevices = max(crush.maxDevices, osd &+ 1)
         if !crush.itemExists(osd) { crush.itemNames[osd] = "osd.\(osd)" }
         // An OSD that has a class already keeps it: this may be a retry.
         guard (try? crush.setDeviceClass(of: osd, to: name)) ?? false else { return }
-        service.setPendingCrush(crush)
+        draft.setCrush(crush)
     }
 }

@@ -11,7 +11,7 @@ struct OSDMessageHandler: OSDMapComponent {
     func preprocess(_ message: MOSDMarkMeDown, _ request: Request) throws -> Bool {
         let osd = message.targetOSD
         var isDone = message.fsid != context.monmap.fsid || request.session.name.type != .osd
-        if !isDone, map.isDown(osd) || service.addresses(of: osd) != message.targetAddresses {
+        if !isDone, committed.isDown(osd) || service.addresses(of: osd) != message.targetAddresses {
             try service.publisher.sendLatest(request, from: message.epoch &+ 1)
             isDone = true
         }
@@ -28,12 +28,12 @@ struct OSDMessageHandler: OSDMapComponent {
 
     func prepare(_ message: MOSDMarkMeDown, _ request: Request) -> RequestOutcome {
         let osd = message.targetOSD
-        context.clusterLog(
+        logIfKept(
             .info, "osd.\(osd) marked itself \(message.downAndDead ? "down and dead" : "down")")
-        pending.toggle(osd, .up)
+        if next.isUp(osd) { draft.toggle(osd, .up) }
         if message.downAndDead {
             let epoch = message.epoch
-            pending.withXInfo(of: osd, in: map) { $0.deadEpoch = epoch }
+            draft.withXInfo(of: osd, in: next) { $0.deadEpoch = epoch }
         }
         guard message.requestAck else { return .changed() }
         return .changed { [self] in acknowledge(message, request) }
@@ -41,7 +41,7 @@ struct OSDMessageHandler: OSDMapComponent {
 
     func preprocess(_ message: MOSDMarkMeDead, _ request: Request) throws -> Bool {
         guard message.fsid == context.monmap.fsid, request.session.name.type == .osd else { return true }
-        guard map.exists(message.targetOSD), map.isDown(message.targetOSD) else {
+        guard committed.exists(message.targetOSD), committed.isDown(message.targetOSD) else {
             try service.publisher.sendLatest(request, from: message.epoch &+ 1)
             return true
         }
@@ -49,9 +49,10 @@ struct OSDMessageHandler: OSDMapComponent {
     }
 
     func prepare(_ message: MOSDMarkMeDead) -> RequestOutcome {
-        context.clusterLog(
+        guard next.exists(message.targetOSD) else { return .replied }
+        logIfKept(
             .info, "osd.\(message.targetOSD) marked itself dead as of e\(message.epoch)")
-        pending.withXInfo(of: message.targetOSD, in: map) { $0.deadEpoch = message.epoch }
+        draft.withXInfo(of: message.targetOSD, in: next) { $0.deadEpoch = message.epoch }
         return .changed()
     }
 
@@ -60,9 +61,11 @@ struct OSDMessageHandler: OSDMapComponent {
     private static let fullStates: OSDState = [.nearFull, .backfillFull, .full]
 
     func preprocess(_ message: MOSDFull, _ request: Request) throws -> Bool {
-        guard let osd = service.sender(of: request), map.exists(osd) else { return true }
-        if map.isUp(osd) != service.addresses(of: osd).legacyEquals(request.session.addresses) { return true }
-        if map.state(of: osd).intersection(Self.fullStates).rawValue == message.state {
+        guard let osd = service.sender(of: request), committed.exists(osd) else { return true }
+        if committed.isUp(osd) != service.addresses(of: osd).legacyEquals(request.session.addresses) {
+            return true
+        }
+        if committed.state(of: osd).intersection(Self.fullStates).rawValue == message.state {
             try service.reply(to: request, withMapsFrom: UInt32(truncatingIfNeeded: message.paxos.version))
             return true
         }
@@ -70,9 +73,11 @@ struct OSDMessageHandler: OSDMapComponent {
     }
 
     func prepare(_ message: MOSDFull, _ request: Request) -> RequestOutcome {
-        guard let osd = service.sender(of: request) else { return .replied }
-        let wanted = OSDState(rawValue: message.state).intersection(Self.fullStates)
-        pending.setStates(Self.fullStates, of: osd, to: wanted, in: map)
+        guard let osd = service.sender(of: request), next.exists(osd) else { return .replied }
+        draft.toggle(
+            osd,
+            OSDState(rawValue: message.state).symmetricDifference(next.state(of: osd)).intersection(
+                Self.fullStates))
         return service.changed(
             replyingTo: request, withMapsFrom: UInt32(truncatingIfNeeded: message.paxos.version))
     }
@@ -81,7 +86,7 @@ struct OSDMessageHandler: OSDMapComponent {
 
     func preprocess(_ message: MOSDAlive, _ request: Request) throws -> Bool {
         guard service.isFromUpOSD(request), let osd = service.sender(of: request) else { return true }
-        guard map.osdInfos[Int(osd)].upThru < message.want else {
+        guard committed.osdInfos[Int(osd)].upThru < message.want else {
             try service.reply(to: request, withMapsFrom: UInt32(truncatingIfNeeded: message.paxos.version))
             return true
         }
@@ -96,25 +101,24 @@ struct OSDMessageHandler: OSDMapComponent {
     }
 
     private func raiseUpThru(of osd: Int32, to epoch: UInt32) {
-        let old = pending.newUpThru[osd] ?? map.osdInfos[Int(osd)].upThru
-        if epoch > old { pending.setUpThru(of: osd, to: epoch) }
+        if epoch > next.osdInfos[Int(osd)].upThru { draft.setUpThru(of: osd, to: epoch) }
     }
 
     func prepare(_ message: MOSDBeacon, _ request: Request) throws -> RequestOutcome {
         let version = UInt32(truncatingIfNeeded: message.paxos.version)
         guard service.isFromUpOSD(request), let osd = service.sender(of: request) else {
             // The OSD may not know that it is down.
-            if let osd = service.sender(of: request), map.isDown(osd) {
+            if let osd = service.sender(of: request), committed.isDown(osd) {
                 try service.publisher.sendLatest(request, from: version &+ 1)
             }
             return .replied
         }
         service.timeouts.noteBeacon(from: osd, interval: message.reportInterval)
         service.history.noteBeacon(message, from: osd, at: version)
-        guard map.osdXInfos[Int(osd)].lastPurgedSnapsScrub < message.lastPurgedSnapsScrub else {
+        guard next.osdXInfos[Int(osd)].lastPurgedSnapsScrub < message.lastPurgedSnapsScrub else {
             return .replied
         }
-        pending.withXInfo(of: osd, in: map) { $0.lastPurgedSnapsScrub = message.lastPurgedSnapsScrub }
+        draft.withXInfo(of: osd, in: next) { $0.lastPurgedSnapsScrub = message.lastPurgedSnapsScrub }
         return .changed()
     }
 
@@ -128,14 +132,15 @@ struct OSDMessageHandler: OSDMapComponent {
         for (pg, osds) in message.pgTemp {
             mapper.locate(pg)
             // A report from an OSD other than the primary is older than the present interval.
-            guard map.pools.contains(pg.pool), mapper.placement.actingPrimary == osd else {
+            guard committed.pools.contains(pg.pool), mapper.placement.actingPrimary == osd else {
                 ignored += 1
                 continue
             }
-            let hasPrimary = map.primaryTemp.contains(pg)
+            let hasPrimary = committed.primaryTemp.contains(pg)
             if osds.isEmpty {
-                if map.pgTemp.contains(pg) || hasPrimary { return false }
-            } else if !map.pgTemp.contains(pg) || differs(osds, from: mapper.placement, of: pg) || hasPrimary
+                if committed.pgTemp.contains(pg) || hasPrimary { return false }
+            } else if !committed.pgTemp.contains(pg) || differs(osds, from: mapper.placement, of: pg)
+                || hasPrimary
             {
                 return false
             }
@@ -149,17 +154,15 @@ struct OSDMessageHandler: OSDMapComponent {
     /// Whether a pg_temp request differs from the PG's acting set. Up to 18.2 it is compared with the stored pg_temp
     /// instead, so that OSDs that have since gone down are removed.
     private func differs(_ osds: [Int32], from placement: PGPlacement, of pg: PGID) -> Bool {
-        (context.release >= .tentacle ? placement.acting : map.pgTemp[pg]) != osds
+        (context.release >= .tentacle ? placement.acting : committed.pgTemp[pg]) != osds
     }
 
+    /// As in Ceph, only the entries of removed pools are dropped. An entry may name a removed OSD, which no PG is mapped to.
     func prepare(_ message: MOSDPGTemp, _ request: Request) -> RequestOutcome {
-        for (pg, osds) in message.pgTemp
-        where !pending.oldPools.contains(pg.pool) && map.pools.contains(pg.pool) {
-            pending.setPGTemp(
-                of: pg, to: pending.incremental.pool(pg.pool, in: map)?.leadersFirst(osds) ?? osds)
-            if map.primaryTemp.contains(pg) || pending.newPrimaryTemp.contains(pg) {
-                pending.setPrimaryTemp(of: pg, to: -1)
-            }
+        for (pg, osds) in message.pgTemp {
+            guard let pool = next.pools[pg.pool] else { continue }
+            draft.setPGTemp(of: pg, to: pool.leadersFirst(osds))
+            if next.primaryTemp.contains(pg) { draft.setPrimaryTemp(of: pg, to: -1) }
         }
         if let osd = service.sender(of: request) { raiseUpThru(of: osd, to: message.mapEpoch) }
         return service.changed(replyingTo: request, withMapsFrom: message.mapEpoch)
@@ -172,32 +175,32 @@ struct OSDMessageHandler: OSDMapComponent {
     }
 
     func preprocess(_ message: MOSDPGReadyToMerge) -> Bool {
-        guard let pool = map.pools[message.pgid.pool] else { return true }
+        guard let pool = committed.pools[message.pgid.pool] else { return true }
         return pool.pgNum != message.pgid.seed &+ 1 || pool.pgNumPending > message.pgid.seed
     }
 
     func prepare(_ message: MOSDPGReadyToMerge, _ request: Request) -> RequestOutcome {
-        guard var pool = pending.incremental.pool(message.pgid.pool, in: map) else { return .replied }
+        guard var pool = next.pools[message.pgid.pool] else { return .replied }
         guard pool.pgNum == message.pgid.seed &+ 1, pool.pgNumPending <= message.pgid.seed else {
             return .retry(.whenCommitted)
         }
         if message.isReady {
             var merge = PGMergeMeta()
             merge.sourcePGID = message.pgid
-            merge.readyEpoch = pending.epoch
+            merge.readyEpoch = next.epoch
             merge.sourceVersion = message.sourceVersion
             merge.targetVersion = message.targetVersion
             merge.lastEpochStarted = message.lastEpochStarted
             merge.lastEpochClean = message.lastEpochClean
             pool.pgNum -= 1
             pool.lastPGMergeMeta = merge
-            pool.lastChange = pending.epoch
+            pool.lastChange = next.epoch
         } else {
             pool.pgNumPending = pool.pgNum
         }
         // Clients older than nautilus do not notice that this begins an interval.
-        pool.lastForceOpResendPreNautilus = pending.epoch
-        pending.setSettings(of: message.pgid.pool, to: pool)
+        pool.lastForceOpResendPreNautilus = next.epoch
+        draft.setSettings(of: message.pgid.pool, to: pool)
         return service.changed(
             replyingTo: request, withMapsFrom: UInt32(truncatingIfNeeded: message.paxos.version))
     }

@@ -26,14 +26,14 @@ struct OSDMetadataCommands: OSDMapCommands {
 
     private func find(_ call: CommandCall) throws -> CommandReply {
         let osd = try call.requiredOSD()
-        guard map.exists(osd) else { throw CommandError(.noEntry, "osd.\(osd) does not exist") }
+        guard committed.exists(osd) else { throw CommandError(.noEntry, "osd.\(osd) does not exist") }
         let metadata = try service.metadataStore.metadata(of: osd) ?? [:]
-        let location = CephMap(map.crush.location(of: osd).map { ($0.type, $0.name) })
+        let location = CephMap(committed.crush.location(of: osd).map { ($0.type, $0.name) })
         return call.formatted(.jsonPretty) { formatter in
             formatter.object("osd_location") { fields in
                 fields.int("osd", osd)
-                fields.dump("addrs", map.clientAddresses[Int(osd)])
-                fields.stream("osd_fsid", map.osdUUIDs[Int(osd)])
+                fields.dump("addrs", committed.clientAddresses[Int(osd)])
+                fields.stream("osd_fsid", committed.osdUUIDs[Int(osd)])
                 if let host = metadata["hostname"] { fields.string("host", host) }
                 for name in ["pod_name", "pod_namespace", "container_name"] {
                     if let value = metadata[name] { fields.string(name, value) }
@@ -44,7 +44,7 @@ struct OSDMetadataCommands: OSDMapCommands {
     }
 
     private func showMetadata(of osd: Int32, _ call: CommandCall) throws -> CommandReply {
-        guard map.exists(osd) else { throw CommandError(.noEntry, "osd.\(osd) does not exist") }
+        guard committed.exists(osd) else { throw CommandError(.noEntry, "osd.\(osd) does not exist") }
         guard let metadata = try service.metadataStore.metadata(of: osd) else {
             throw CommandError(.noEntry, "")
         }
@@ -57,7 +57,9 @@ struct OSDMetadataCommands: OSDMapCommands {
     }
 
     private func allMetadata(_ format: ReplyFormat) throws -> ReplyCache.Writer {
-        let (known, osds) = (try service.metadataStore.allStored(), map.osdNumbers.filter(map.exists))
+        let (known, osds) = (
+            try service.metadataStore.allStored(), committed.osdNumbers.filter(committed.exists)
+        )
         return {
             do {
                 return try format.formatted(.jsonPretty) { formatter in
@@ -86,7 +88,7 @@ struct OSDMetadataCommands: OSDMapCommands {
             "hostname", "numa_node", "numa_node_cpus", "network_numa_node", "network_numa_nodes",
             "objectstore_numa_node", "objectstore_numa_nodes",
         ])
-        let known = map.osdNumbers.filter(map.exists).compactMap { osd in
+        let known = committed.osdNumbers.filter(committed.exists).compactMap { osd in
             all[osd].map { (osd: osd, metadata: $0) }
         }
         var table = TextTable()

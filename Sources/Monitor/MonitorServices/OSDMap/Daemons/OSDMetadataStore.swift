@@ -49,7 +49,7 @@ final class OSDMetadataStore: OSDMapComponent {
         guard names.allSatisfy(Self.summaryFields.contains) else {
             return try allStored().mapValues { try $0.fields(names) }
         }
-        if summaries == nil || outdated.count > Int(map.maxOSD) / 4 {
+        if summaries == nil || outdated.count > Int(committed.maxOSD) / 4 {
             summaries = try allStored().mapValues { try $0.fields(Self.summaryFields) }
         } else {
             for osd in outdated { summaries?[osd] = try stored(osd)?.fields(Self.summaryFields) }
@@ -96,19 +96,19 @@ final class OSDMetadataStore: OSDMapComponent {
     /// Reads only the metadata written since the last scan, because reading all of it is slow.
     private func findFileStoreOSDs() {
         // After a repair the map may be an older one.
-        if map.epoch < fileStoreOSDs.epoch { fileStoreOSDs = (0, []) }
+        if committed.epoch < fileStoreOSDs.epoch { fileStoreOSDs = (0, []) }
         let seen = fileStoreOSDs.epoch
-        guard map.epoch != seen else { return }
-        var osds = fileStoreOSDs.osds.filter(map.exists)
-        for osd in map.osdNumbers where map.exists(osd) {
-            guard seen == 0 || map.osdInfos[Int(osd)].upFrom > seen else { continue }
+        guard committed.epoch != seen else { return }
+        var osds = fileStoreOSDs.osds.filter(committed.exists)
+        for osd in committed.osdNumbers where committed.exists(osd) {
+            guard seen == 0 || committed.osdInfos[Int(osd)].upFrom > seen else { continue }
             if Self.isFileStore(try? stored(osd)?.fields(["osd_objectstore"])) {
                 osds.insert(osd)
             } else {
                 osds.remove(osd)
             }
         }
-        fileStoreOSDs = (map.epoch, osds)
+        fileStoreOSDs = (committed.epoch, osds)
     }
 
     /// Stores an OSD's metadata with the next epoch.

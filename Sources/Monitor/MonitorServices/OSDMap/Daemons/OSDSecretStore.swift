@@ -24,19 +24,19 @@ struct OSDSecretStore: OSDMapComponent {
 
     func addSecrets(_ secrets: OSDSecrets) throws {
         guard !secrets.isEmpty else { return }
-        service.drafts.ifKept {
+        ifKept {
             for keeper in secretKeepers {
                 try keeper.addOSDSecrets(secrets)
-                keeper.proposeNow()
+                service.proposeTogether(with: keeper)
             }
         }
     }
 
     func removeSecrets(of osd: Int32, uuid: CephUUID) throws {
         for keeper in secretKeepers { try keeper.mustBeWriteable() }
-        service.drafts.ifKept {
+        ifKept {
             for keeper in secretKeepers {
-                if try keeper.removeOSDSecrets(of: osd, uuid: uuid) { keeper.proposeNow() }
+                if try keeper.removeOSDSecrets(of: osd, uuid: uuid) { service.proposeTogether(with: keeper) }
             }
         }
     }

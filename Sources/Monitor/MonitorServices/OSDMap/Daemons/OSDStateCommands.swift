@@ -15,7 +15,7 @@ struct OSDStateCommands: OSDMapCommands {
         stateCommand("osd rm") { handler, osd, batch in handler.remove(osd, &batch) },
         write("osd reweight") { handler, call in
             let (osd, weight, fixed) = try handler.weightArguments(call)
-            handler.pending.setWeight(of: osd, to: fixed)
+            handler.draft.setWeight(of: osd, to: fixed)
             return .propose(
                 "reweighted osd.\(osd) to \(CephNumber.general(weight)) (\(String(fixed, radix: 16)))")
         },
@@ -53,8 +53,8 @@ struct OSDStateCommands: OSDMapCommands {
         let names = try call.arguments.strings("ids")
         if let first = names.first, ["any", "all", "*"].contains(first) {
             batch.isVerbose = false
-            let map = map
-            for osd in map.osdNumbers where map.exists(osd) && (!touchesOutOnly || map.isOut(osd)) {
+            let next = next
+            for osd in next.osdNumbers where next.exists(osd) && (!touchesOutOnly || next.isOut(osd)) {
                 body(self, osd, &batch)
             }
         } else {
@@ -63,7 +63,7 @@ struct OSDStateCommands: OSDMapCommands {
                 case .failure(let error):
                     batch.status += "\(error.message)invalid osd id\(error.code)"
                     batch.error = .invalid
-                case .success(let osd) where !map.exists(osd):
+                case .success(let osd) where !next.exists(osd):
                     batch.status += "osd.\(osd) does not exist. "
                 case .success(let osd): body(self, osd, &batch)
                 }
@@ -71,7 +71,7 @@ struct OSDStateCommands: OSDMapCommands {
         }
         for osd in batch.edits.keys.sorted() { batch.edits[osd]?() }
         if !batch.logLines.isEmpty {
-            service.drafts.ifKept {
+            ifKept {
                 [context, lines = batch.logLines, client = "Client \(call.session.authName) "] in
                 for line in lines {
                     context.scheduler.runOrPostpone { context.clusterLog(.info, client + line) }
@@ -83,17 +83,17 @@ struct OSDStateCommands: OSDMapCommands {
     }
 
     private func markDown(_ osd: Int32, _ batch: inout Batch) {
-        if map.isDown(osd) {
+        if next.isDown(osd) {
             if batch.isVerbose { batch.status += "osd.\(osd) is already down. " }
         } else {
-            batch.edits[osd] = { pending.toggle(osd, .up) }
+            batch.edits[osd] = { draft.toggle(osd, .up) }
             batch.status += "marked down osd.\(osd). "
             batch.changes = true
         }
         guard batch.isDefinitelyDead else { return }
-        let epoch = pending.epoch
+        let epoch = next.epoch
         var changes = false
-        pending.withXInfo(of: osd, in: map) {
+        draft.withXInfo(of: osd, in: next) {
             changes = $0.deadEpoch < epoch
             $0.deadEpoch = epoch
         }
@@ -101,15 +101,15 @@ struct OSDStateCommands: OSDMapCommands {
     }
 
     private func markOut(_ osd: Int32, _ batch: inout Batch) {
-        guard !map.isOut(osd) else {
+        guard !next.isOut(osd) else {
             if batch.isVerbose { batch.status += "osd.\(osd) is already out. " }
             return
         }
-        batch.edits[osd] = { pending.markOut(osd, in: map) }
+        batch.edits[osd] = { draft.markOut(osd, in: next) }
         batch.status += "marked out osd.\(osd). "
         batch.changes = true
         var line = "marked osd.\(osd) out"
-        if map.isUp(osd) {
+        if next.isUp(osd) {
             line += ", while it was still marked up"
         } else {
             let span = service.timeouts.downTime(of: osd)
@@ -119,21 +119,21 @@ struct OSDStateCommands: OSDMapCommands {
     }
 
     private func markIn(_ osd: Int32, _ batch: inout Batch) {
-        guard map.isOut(osd) else {
+        guard next.isOut(osd) else {
             if batch.isVerbose { batch.status += "osd.\(osd) is already in. " }
             return
         }
-        let old = map.osdXInfos[Int(osd)].oldWeight
+        let old = next.osdXInfos[Int(osd)].oldWeight
         batch.edits[osd] = {
-            pending.setWeight(of: osd, to: old > 0 ? old : OSDWeight.in)
-            if old > 0 { pending.withXInfo(of: osd, in: map) { $0.oldWeight = 0 } }
+            draft.setWeight(of: osd, to: old > 0 ? old : OSDWeight.in)
+            if old > 0 { draft.withXInfo(of: osd, in: next) { $0.oldWeight = 0 } }
         }
         batch.status += "marked in osd.\(osd). "
         batch.changes = true
     }
 
     private func remove(_ osd: Int32, _ batch: inout Batch) {
-        if !map.isUp(osd) {
+        if !next.isUp(osd) {
             batch.edits[osd] = { _ = removeFromMap(osd) }
             batch.status += batch.changes ? ", osd.\(osd)" : "removed osd.\(osd)"
             batch.changes = true
@@ -146,15 +146,15 @@ struct OSDStateCommands: OSDMapCommands {
     }
 
     private func stop(_ osd: Int32, _ batch: inout Batch) {
-        guard !map.state(of: osd).contains(.stop) else {
+        guard !next.state(of: osd).contains(.stop) else {
             if batch.isVerbose { batch.status += "osd.\(osd) is already stopped. " }
             return
         }
-        if map.isDown(osd) {
-            batch.edits[osd] = { pending.toggle(osd, .stop) }
+        if next.isDown(osd) {
+            batch.edits[osd] = { draft.toggle(osd, .stop) }
             batch.status += "stop down osd.\(osd). "
         } else {
-            batch.edits[osd] = { pending.toggle(osd, [.up, .stop]) }
+            batch.edits[osd] = { draft.toggle(osd, [.up, .stop]) }
             batch.status += "stop osd.\(osd). "
         }
         batch.changes = true
@@ -167,14 +167,14 @@ struct OSDStateCommands: OSDMapCommands {
         let weight = try call.arguments.requiredFloat("weight")
         let fixed = (Double(OSDWeight.in) * weight).rounded(.towardZero)
         guard fixed >= 0 else { throw CommandError(.invalid, "weight must be >= 0") }
-        guard map.exists(osd) else { throw CommandError(.noEntry, "osd.\(osd) does not exist") }
+        guard next.exists(osd) else { throw CommandError(.noEntry, "osd.\(osd) does not exist") }
         return (osd, weight, UInt32(exactly: fixed) ?? .max)
     }
 
     private func setPrimaryAffinity(_ call: CommandCall) throws -> RequestOutcome {
         try requireFirefly(for: "primary-affinity")
         let (osd, weight, fixed) = try weightArguments(call)
-        pending.setPrimaryAffinity(of: osd, to: fixed)
+        draft.setPrimaryAffinity(of: osd, to: fixed)
         // Ceph means to print hexadecimal, but prints two flags of its streams (8 and 2) around the number.
         return .propose(
             "set osd.\(osd) primary-affinity to \(CephNumber.general(weight)) (8\(fixed)2)")
@@ -191,14 +191,14 @@ struct OSDStateCommands: OSDMapCommands {
         var parsed: [Int32: UInt32] = [:]
         for (name, value) in weights.sorted(by: { $0.key < $1.key }) {
             guard let osd = Int32(name) else { throw failure(.invalid) }
-            guard map.exists(osd) else { throw failure(.noEntry) }
+            guard next.exists(osd) else { throw failure(.noEntry) }
             guard case .string(let digits) = value, let weight = UInt32(digits) else {
                 throw failure(.invalid)
             }
             parsed[osd] = weight
         }
         for (osd, weight) in parsed {
-            pending.setWeight(of: osd, to: weight)
+            draft.setWeight(of: osd, to: weight)
         }
         return .propose("")
     }

@@ -11,20 +11,22 @@ package struct OSDStatePolicy: OSDMapComponent {
 
     /// Whether a flag of the map, the OSD, its class or a bucket above it forbids a change
     /// (`OSDMap::is_nodown` and the like).
-    /// - Parameter map: the committed map, passed in so that a loop over many OSDs reads it only once.
+    /// - Parameter map: passed in so that a loop over many OSDs reads it only once.
     func isForbidden(_ osd: Int32, _ state: OSDState, _ flag: OSDMapFlags, in map: OSDMap) -> Bool {
         map.source(of: state, flag, for: osd, parents: service.facts.parents) != nil
     }
 
     package func mayMarkDown(_ osd: Int32) -> Bool {
-        guard !isForbidden(osd, .noDown, .noDown, in: map), service.facts.osds > 0 else { return false }
-        let up = service.facts.up - pending.incremental.netMarkedDown(in: map)
+        guard !isForbidden(osd, .noDown, .noDown, in: committed), service.facts.osds > 0 else { return false }
+        let markedDown =
+            pending.incremental.netMarkedDown(in: committed) + draft.incremental.netMarkedDown(in: committed)
+        let up = service.facts.up - markedDown
         return Float(up) / Float(service.facts.osds) >= Float(settings.minUpRatio)
     }
 
-    func mayMarkUp(_ osd: Int32) -> Bool { !isForbidden(osd, .noUp, .noUp, in: map) }
+    func mayMarkUp(_ osd: Int32) -> Bool { !isForbidden(osd, .noUp, .noUp, in: committed) }
 
-    func mayMarkIn(_ osd: Int32) -> Bool { !isForbidden(osd, .noIn, .noIn, in: map) }
+    func mayMarkIn(_ osd: Int32) -> Bool { !isForbidden(osd, .noIn, .noIn, in: committed) }
 
     /// Whether enough OSDs are in for one more to be marked out (`can_mark_out`).
     /// - Parameter outside: the net number of OSDs that the next epoch marks out.

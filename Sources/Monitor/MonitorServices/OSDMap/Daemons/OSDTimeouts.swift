@@ -18,13 +18,13 @@ package final class OSDTimeouts: OSDMapComponent {
     func markSilentOSDsDown() -> Bool {
         let timeout = Double(settings.reportTimeout)
         var changed = false
-        let map = map
-        for osd in map.osdNumbers {
-            guard map.exists(osd) else {
+        let committed = committed
+        for osd in committed.osdNumbers {
+            guard committed.exists(osd) else {
                 lastBeacons[osd] = nil
                 continue
             }
-            guard map.isUp(osd) else { continue }
+            guard committed.isUp(osd), next.isUp(osd) else { continue }
             guard let last = lastBeacons[osd] else {
                 // The OSD's beacon interval is unknown, so it gets two timeouts, as from a new leader in Ceph.
                 lastBeacons[osd] = (context.quorum.time, Int32(clamping: settings.reportTimeout))
@@ -34,11 +34,11 @@ package final class OSDTimeouts: OSDMapComponent {
             guard silence > max(timeout, 2 * Double(last.interval)), service.policy.mayMarkDown(osd) else {
                 continue
             }
-            context.clusterLog(
+            logIfKept(
                 .info,
                 "osd.\(osd) marked down after no beacon for \(CephNumber.fixed(silence, precision: 6)) seconds"
             )
-            pending.toggle(osd, .up)
+            draft.toggle(osd, .up)
             changed = true
         }
         return changed
@@ -47,18 +47,18 @@ package final class OSDTimeouts: OSDMapComponent {
     /// - Parameter wait: how much more time a ``MonitorSandbox`` lets pass.
     package func markDownOSDsOut(after wait: Duration = .zero) -> Bool {
         // Thousands of OSDs may be down. The map and the options are read once, not once for each of them.
-        let map = map
-        var outside = pending.incremental.netMarkedOut(in: map)
-        var mayMarkOut = !map.flags.contains(.noOut) && service.policy.mayMarkOneOut(after: outside)
+        let next = next
+        var outside = pending.incremental.netMarkedOut(in: committed)
+        var mayMarkOut = !next.flags.contains(.noOut) && service.policy.mayMarkOneOut(after: outside)
         guard mayMarkOut, !downSince.isEmpty else { return false }
         let limit = settings.downOutSubtreeLimit
-        let limitType = limit.isEmpty ? nil : map.crush.type(named: limit)
+        let limitType = limit.isEmpty ? nil : next.crush.type(named: limit)
         let intervals = OutIntervals(settings)
         var changed = false
-        var search = DownSubtrees(map, service.facts.parents)
+        var search = DownSubtrees(next, service.facts.parents)
         for (osd, since) in downSince.sorted(by: { $0.key < $1.key }) {
-            guard map.isDown(osd), map.isIn(osd), mayMarkOut,
-                !service.policy.isForbidden(osd, .noOut, .noOut, in: map)
+            guard next.isDown(osd), next.isIn(osd), mayMarkOut,
+                !service.policy.isForbidden(osd, .noOut, .noOut, in: next)
             else {
                 downSince[osd] = nil
                 continue
@@ -69,14 +69,13 @@ package final class OSDTimeouts: OSDMapComponent {
                 continue
             }
             let span = context.quorum.time + wait - since
-            guard isOutDue(osd, downFor: span, intervals, in: map) else { continue }
-            // A pending command may already have marked the OSD out.
-            if pending.newWeight[osd] != OSDWeight.out { outside += 1 }
+            guard isOutDue(osd, downFor: span, intervals) else { continue }
+            outside += 1
             markOutAutomatically(osd)
-            context.clusterLog(
+            logIfKept(
                 .info,
                 "Marking osd.\(osd) out (has been down for \(span.components.seconds) seconds)")
-            downSince[osd] = nil
+            ifKept { [self] in downSince[osd] = nil }
             changed = true
             mayMarkOut = service.policy.mayMarkOneOut(after: outside)
         }
@@ -97,26 +96,26 @@ package final class OSDTimeouts: OSDMapComponent {
     }
 
     private func isOutDue(
-        _ osd: Int32, downFor span: Duration, _ intervals: OutIntervals, in map: OSDMap
+        _ osd: Int32, downFor span: Duration, _ intervals: OutIntervals
     ) -> Bool {
-        let interval = map.isDestroyed(osd) ? intervals.destroyed : intervals.usual
+        let interval = next.isDestroyed(osd) ? intervals.destroyed : intervals.usual
         let seconds = span.components.seconds
         guard interval > 0, seconds >= interval else { return false }
-        guard intervals.isAdjusted, !map.isDestroyed(osd) else { return true }
-        let grace = service.policy.laggyGrace(map.osdXInfos[Int(osd)], after: span.inSeconds)
+        guard intervals.isAdjusted, !next.isDestroyed(osd) else { return true }
+        let grace = service.policy.laggyGrace(next.osdXInfos[Int(osd)], after: span.inSeconds)
         return Double(seconds) >= Double(interval) + grace
     }
 
     private func markOutAutomatically(_ osd: Int32) {
-        pending.markOut(osd, in: map)
-        pending.toggle(osd, .autoOut)
+        draft.markOut(osd, in: next)
+        draft.toggle(osd, .autoOut)
     }
 
     func noteDownOSDs() {
         // Copy the map once: reading it through the service would retain all its parts on each iteration.
-        let map = map
-        for osd in map.osdNumbers where !map.isOut(osd) {
-            if map.isDown(osd) {
+        let committed = committed
+        for osd in committed.osdNumbers where !committed.isOut(osd) {
+            if committed.isDown(osd) {
                 if downSince[osd] == nil { downSince[osd] = context.quorum.time }
             } else {
                 downSince[osd] = nil

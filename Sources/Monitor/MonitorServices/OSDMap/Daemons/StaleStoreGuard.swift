@@ -162,9 +162,9 @@ package final class StaleStoreGuard: OSDMapComponent {
     /// Records the pending epoch as unseen if no OSD has connected yet.
     func encodeUnseen(into transaction: inout StoreTransaction) {
         guard context.quorum.members.count == 1, !unseen.hasSeenOSDs,
-            map.osdInfos.contains(where: { $0.upFrom > 0 })
+            committed.osdInfos.contains(where: { $0.upFrom > 0 })
         else { return }
-        unseen.add(pending.epoch)
+        unseen.add(next.epoch)
         transaction.put(UnseenEpochs.key.prefix, UnseenEpochs.key.key, unseen.stored)
     }
 

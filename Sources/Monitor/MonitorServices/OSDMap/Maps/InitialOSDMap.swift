@@ -8,8 +8,8 @@ import NIOCore
 struct InitialOSDMap: OSDMapComponent {
     let service: OSDMapService
 
-    /// Makes a new cluster's map pending: no OSDs, no pools, the default CRUSH tree, rule and erasure code profile.
-    func createInitial() throws {
+    /// A new cluster's map: no OSDs, no pools, the default CRUSH tree, rule and erasure code profile.
+    func make() throws -> OSDMap {
         var initial = try initialMap()
         initial.epoch = 1
         initial.fsid = context.monmap.fsid
@@ -26,8 +26,7 @@ struct InitialOSDMap: OSDMapComponent {
                 "mon_osd_initial_require_min_compat_client names an unknown release: \(wanted)")
         }
         initial.requireMinCompatClient = release
-        let (bytes, crc) = initial.encodedWithCRC(features: initial.encodingFeatures)
-        pending.replaceMap(with: bytes, crc: crc)
+        return initial
     }
 
     /// The cluster's release, or an earlier release if `mon_debug_no_require_*` options prepare an upgrade test.

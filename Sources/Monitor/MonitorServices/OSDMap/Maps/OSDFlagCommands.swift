@@ -49,7 +49,7 @@ struct OSDFlagCommands: OSDMapCommands {
     }
 
     private func change(_ flags: OSDMapFlags, isSet: Bool) -> RequestOutcome {
-        pending.setFlags(flags, isSet, in: map)
+        draft.setFlags(flags, isSet, in: next)
         return .propose("\(flags.names(at: context.release)) is \(isSet ? "set" : "unset")")
     }
 
@@ -57,9 +57,9 @@ struct OSDFlagCommands: OSDMapCommands {
         let isSure = try call.isSure()
         let key = try call.arguments.string("key") ?? ""
         guard key == "pglog_hardlimit" else { return change(try Self.namedFlags(call), isSet: true) }
-        guard map.upOSDCount > 0 || isSure else { throw CommandError.noOSDsUp }
-        guard map.requireOSDRelease >= .luminous,
-            map.upOSDFeatures.contains(.osdPGLogHardLimit) || isSure
+        guard next.upOSDCount > 0 || isSure else { throw CommandError.noOSDsUp }
+        guard next.requireOSDRelease >= .luminous,
+            next.upOSDFeatures.contains(.osdPGLogHardLimit) || isSure
         else {
             throw CommandError(
                 .operationNotPermitted, "not all up OSDs have OSD_PGLOG_HARDLIMIT feature")
@@ -94,14 +94,14 @@ struct OSDFlagCommands: OSDMapCommands {
         var targets = Targets()
         for name in names {
             if ["any", "all", "*"].contains(name) {
-                targets.osds = CephSet(map.osdNumbers.filter(map.exists))
+                targets.osds = CephSet(next.osdNumbers.filter(next.exists))
                 break
             }
             if case .success(let osd) = OSDName.parse(name) {
                 targets.osds.insert(osd)
-            } else if let node = map.crush.item(named: name) {
+            } else if let node = next.crush.item(named: name) {
                 targets.nodes.insert(node)
-            } else if let number = map.crush.deviceClass(named: name) {
+            } else if let number = next.crush.deviceClass(named: name) {
                 targets.classes.insert(number)
             } else {
                 targets.status += "unable to parse osd id or crush node or device class: \"\(name)\". "
@@ -121,22 +121,16 @@ struct OSDFlagCommands: OSDMapCommands {
         guard !targets.osds.isEmpty || !targets.nodes.isEmpty || !targets.classes.isEmpty else {
             throw status.isEmpty ? CommandError.plain(.invalid) : CommandError(.invalid, status)
         }
-        var changes = !targets.nodes.isEmpty || !targets.classes.isEmpty
         for osd in targets.osds {
-            guard map.exists(osd) else {
+            guard next.exists(osd) else {
                 status += "osd.\(osd) does not exist. "
                 continue
             }
-            for (_, flag) in Self.groupStates where flags.contains(flag) {
-                let isThere = map.state(of: osd).contains(flag)
-                let changed =
-                    isThere == isSet
-                    ? pending.cancelToggle(osd, flag) : pending.toggle(osd, flag)
-                changes = changes || changed
-            }
+            let state = next.state(of: osd)
+            draft.toggle(osd, isSet ? flags.subtracting(state) : flags.intersection(state))
         }
-        pending.setGroupFlags(flags, isSet, nodes: targets.nodes, classes: targets.classes, in: map)
-        return changes ? .propose(status) : .reply(status)
+        draft.setGroupFlags(flags, isSet, nodes: targets.nodes, classes: targets.classes, in: next)
+        return draft.isEmpty ? .reply(status) : .propose(status)
     }
 }
 

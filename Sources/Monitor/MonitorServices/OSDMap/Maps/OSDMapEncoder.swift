@@ -19,57 +19,82 @@ final class OSDMapEncoder: OSDMapComponent {
     func encodePending(into transaction: inout StoreTransaction) throws {
         if let refusal = service.storeGuard.refusal { throw refusal }
         try service.history.prune(into: &transaction)
+        try service.encodePendingCrush()
         let search = service.overrides.takeSearch()
-        pending.beginEncoding(of: map, at: environment.now)
-        try service.overrides.prime(searched: search)
-        pending.finishStates(of: map)
-        let (requested, next) = (pending.incremental, try service.pendingMap())
-        service.overrides.clean(in: next, searched: search)
-        let nextCreating = service.pgCreation.creatingPGs(in: next)
-        transaction.put(
-            PGCreation.creatingPrefix, "creating", context.encoded(nextCreating))
-        clearCreatingFlags(in: next, nextCreating)
-        pending.updateFullFlags(next: next)
-        requireCompatibleClients(in: next)
-        try ReleaseUpgrade(service: service).convertForNewRelease(next, nextCreating, into: &transaction)
-        resetLaggy()
-        let final = try pending.incremental == requested ? next : service.pendingMap()
-        encodeMaps(final, into: &transaction)
+        service.overrides.prime(searched: search)
+        var changes = pending.incremental
+        changes.modified = environment.now
+        service.overrides.clean(&changes, searched: search)
+        let creating = service.pgCreation.nextCreating(at: changes.modified)
+        transaction.put(PGCreation.creatingPrefix, "creating", context.encoded(creating))
+        complete(&changes, creating)
+        try ReleaseUpgrade(service: service).convertForNewRelease(&changes, creating, into: &transaction)
+        // The quorum members and the OSDs get their map from the incremental, so the leader does too.
+        var final = committed
+        try final.apply(changes, decodedCrush: changes.crush.readableBytes > 0 ? next.crush : nil)
+        encode(final, changes, into: &transaction)
         service.storeGuard.encodeUnseen(into: &transaction)
-        var options = service.healthOptions
-        options.fileStoreOSDs = service.metadataStore.reportedFileStoreOSDs(withPending: true)
-        service.encodeHealth(final.healthChecks(options), into: &transaction)
+        encodeHealth(of: final, into: &transaction)
         service.metadataStore.encodeMetadata(into: &transaction)
         try service.snapshots.encodePurgedSnaps(into: &transaction)
-        if pending.epoch == 1 { transaction.erase(MonitorKeys.mkfs, "osdmap") }
+        if next.epoch == 1 { transaction.erase(MonitorKeys.mkfs, "osdmap") }
     }
 
-    private func clearCreatingFlags(in next: OSDMap, _ nextCreating: CreatingPGs) {
-        let busy = Set(nextCreating.pgs.lazy.map { $0.key.pool }).union(nextCreating.queue.keys)
-        for (number, pool) in next.pools
-        where pool.flags.contains(.creating) && !busy.contains(number) {
-            pending.withPool(number, of: next) { $0.flags.remove(.creating) }
+    /// Adds the changes that follow from the next map as a whole.
+    private func complete(_ changes: inout OSDMap.Incremental, _ creating: CreatingPGs) {
+        stampStates(&changes)
+        setMissingRatios(&changes)
+        clearCreatingFlags(&changes, creating)
+        changes.updateFullFlags(next: next)
+        requireCompatibleClients(&changes)
+        resetLaggy(&changes)
+    }
+
+    /// Records when OSDs last went up, down, in or out.
+    private func stampStates(_ changes: inout OSDMap.Incremental) {
+        if changes.newState.contains(where: { $0.value.contains(.up) }) || !changes.newUpClient.isEmpty {
+            changes.newLastUpChange = changes.modified
+        }
+        let changesIn = changes.newWeight.contains { osd, weight in
+            (weight == OSDWeight.out) != (committed.weight(of: osd) == OSDWeight.out)
+        }
+        if changesIn { changes.newLastInChange = changes.modified }
+    }
+
+    /// Maps of old clusters may lack these ratios.
+    private func setMissingRatios(_ changes: inout OSDMap.Incremental) {
+        func fill(_ new: inout Float, old: Float, with value: @autoclosure () -> Float) {
+            if old <= 0, new < 0 { new = value() }
+        }
+        fill(
+            &changes.newBackfillFullRatio, old: committed.backfillFullRatio, with: settings.backfillFullRatio)
+        fill(&changes.newFullRatio, old: committed.fullRatio, with: settings.fullRatio)
+        fill(&changes.newNearFullRatio, old: committed.nearFullRatio, with: settings.nearFullRatio)
+    }
+
+    private func clearCreatingFlags(_ changes: inout OSDMap.Incremental, _ creating: CreatingPGs) {
+        let busy = Set(creating.pgs.lazy.map { $0.key.pool }).union(creating.queue.keys)
+        for (number, pool) in next.pools where pool.flags.contains(.creating) && !busy.contains(number) {
+            changes.withPool(number, of: next) { $0.flags.remove(.creating) }
         }
     }
 
-    private func requireCompatibleClients(in next: OSDMap) {
-        guard next.requireMinCompatClient == .unknown, pending.fullMap.readableBytes == 0 else { return }
+    private func requireCompatibleClients(_ changes: inout OSDMap.Incremental) {
+        guard next.requireMinCompatClient == .unknown, changes.fullMap.readableBytes == 0 else { return }
         let release = next.minCompatClient
         context.clusterLog(.info, "setting require_min_compat_client to currently required \(release)")
-        pending.requireClients(release)
+        changes.newRequireMinCompatClient = release
     }
 
     /// An OSD that goes down after two days without failures loses its laggy statistics.
-    private func resetLaggy() {
-        for (osd, bits) in pending.newState where bits.contains(.up) {
-            let info = map.osdXInfos.indices.contains(Int(osd)) ? map.osdXInfos[Int(osd)] : OSDXInfo()
-            guard info.laggyProbability != 0 || info.laggyInterval != 0, info.downStamp.seconds != 0 else {
-                continue
-            }
-            let interval = Double(pending.modified.seconds) - Double(info.downStamp.seconds)
-            guard interval > settings.laggyHalfLife * 48 else { continue }
-            let stamp = pending.modified
-            pending.withXInfo(of: osd, in: map) {
+    private func resetLaggy(_ changes: inout OSDMap.Incremental) {
+        let stamp = changes.modified
+        for (osd, bits) in changes.newState where bits.contains(.up) && committed.isUp(osd) {
+            let info = committed.osdXInfos[Int(osd)]
+            guard info.laggyProbability != 0 || info.laggyInterval != 0, info.downStamp.seconds != 0,
+                Double(stamp.seconds) - Double(info.downStamp.seconds) > settings.laggyHalfLife * 48
+            else { continue }
+            changes.withXInfo(of: osd, in: next) {
                 $0.downStamp = stamp
                 $0.laggyProbability = 0
                 $0.laggyInterval = 0
@@ -78,31 +103,36 @@ final class OSDMapEncoder: OSDMapComponent {
     }
 
     /// Writes the full map and the incremental, with checksums, in the encoding that the cluster's OSDs understand.
-    private func encodeMaps(_ next: OSDMap, into transaction: inout StoreTransaction) {
-        let features = next.encodingFeatures
-        let (full, crc) = writer.write(next, features: features)
-        let version = UInt64(pending.epoch)
+    private func encode(
+        _ map: OSDMap, _ changes: OSDMap.Incremental, into transaction: inout StoreTransaction
+    ) {
+        let features = map.encodingFeatures
+        let (full, crc) = writer.write(map, features: features)
+        var changes = changes
+        changes.fullCRC = crc
+        let version = UInt64(changes.epoch)
         service.putFull(version, full, into: &transaction)
-        service.put(version, pending.seal(fullCRC: crc, features: features), into: &transaction)
+        service.put(version, changes.encodedWithCRC(features: features).bytes, into: &transaction)
         service.putLastCommitted(version, into: &transaction)
-        proposed = (epoch: pending.epoch, crc: crc, map: next)
+        proposed = (epoch: changes.epoch, crc: crc, map: map)
     }
 
-    /// Decodes a proposal as the quorum members will, and checks the references in the resulting map.
+    private func encodeHealth(of map: OSDMap, into transaction: inout StoreTransaction) {
+        var options = service.healthOptions
+        options.fileStoreOSDs = service.metadataStore.reportedFileStoreOSDs(withPending: true)
+        service.encodeHealth(map.healthChecks(options), into: &transaction)
+    }
+
+    /// Decodes a proposal as the quorum members will.
     func verify(_ proposal: StoreTransaction) throws {
         guard let incremental = try service.next(OSDMap.Incremental.self, in: proposal) else { return }
-        var next = map
-        if incremental.fullMap.readableBytes == 0 {
-            try next.apply(incremental)
-            try ReferenceCheck(service: service).checkReferences(of: incremental, next: next)
-        }
         // The stored bytes are partly copied from the previous map (`OSDMapWriter`), so every 64th map is
         // decoded in full.
-        if incremental.epoch % 64 != 0, decodedEpoch == map.epoch, let made = proposed?.map,
+        if incremental.epoch % 64 != 0, decodedEpoch == committed.epoch, let made = proposed?.map,
             made.epoch == incremental.epoch
         {
             // The parts shared with the previous map have already been decoded, and so has each pg_temp, in its incremental.
-            var changed = made.withoutParts(of: map)
+            var changed = made.withoutParts(of: committed)
             changed.pgTemp = [:]
             let part = changed.encodedWithCRC(features: made.encodingFeatures).bytes
             _ = try CephDecoder.decode(
@@ -118,7 +148,7 @@ final class OSDMapEncoder: OSDMapComponent {
     /// Returns the map that results from a committed incremental, if this monitor proposed it.
     func takeProposedMap(for incremental: OSDMap.Incremental) -> OSDMap? {
         defer { proposed = nil }
-        guard let proposed, proposed.epoch == map.epoch &+ 1, proposed.crc == incremental.fullCRC
+        guard let proposed, proposed.epoch == committed.epoch &+ 1, proposed.crc == incremental.fullCRC
         else { return nil }
         return proposed.map
     }

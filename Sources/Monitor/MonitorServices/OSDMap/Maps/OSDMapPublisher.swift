@@ -20,7 +20,7 @@ final class OSDMapPublisher: OSDMapComponent {
 
     /// Sends `osdmap` and `osd_pg_creates` subscribers their missing updates.
     func checkSubscriptions(of session: Session) {
-        guard map.epoch > 0 else { return }
+        guard committed.epoch > 0 else { return }
         reportingErrors {
             try sendMaps(to: session)
             service.pgCreation.sendCreates(to: session)
@@ -38,24 +38,25 @@ final class OSDMapPublisher: OSDMapComponent {
     /// Sends each new epoch to one random OSD that is up, because OSDs share new maps with each other
     /// (`share_map_with_random_osd`). The session's epoch is not updated, since the OSD may still request older maps.
     func shareWithRandomOSD() {
-        guard map.epoch > sharedEpoch else { return }
-        sharedEpoch = map.epoch
+        guard committed.epoch > sharedEpoch else { return }
+        sharedEpoch = committed.epoch
         let candidates = sessions.inOrder
-            .filter { $0.name.type == .osd && map.isUp(Int32(clamping: $0.name.number)) }
+            .filter { $0.name.type == .osd && committed.isUp(Int32(clamping: $0.name.number)) }
         var random = EnvironmentRandom(environment)
         guard let chosen = candidates.randomElement(using: &random) else { return }
         reportingErrors {
-            let both = try buildMaps(from: map.epoch &- 1, to: map.epoch)
+            let both = try buildMaps(from: committed.epoch &- 1, to: committed.epoch)
             // A large previous epoch fills the message by itself.
-            let hasNewest = both.incrementalMaps.contains(map.epoch)
-            context.push(hasNewest ? both : try buildMaps(from: map.epoch, to: map.epoch), to: chosen)
+            let hasNewest = both.incrementalMaps.contains(committed.epoch)
+            context.push(
+                hasNewest ? both : try buildMaps(from: committed.epoch, to: committed.epoch), to: chosen)
         }
     }
 
     /// The estimated cost of publishing a map. Every OSD that is up and every subscribed client must process it, and
     /// sending the incremental takes about a nanosecond per byte at 10 Gbit/s.
     var cost: Duration {
-        let osds = map.upOSDCount
+        let osds = committed.upOSDCount
         let clients = sessions.inOrder.count {
             $0.name.type != .osd && $0.subscriptions["osdmap"] != nil
         }
@@ -65,10 +66,10 @@ final class OSDMapPublisher: OSDMapComponent {
     private func sendMaps(to session: Session) throws {
         guard let subscription = session.subscriptions["osdmap"] else { return }
         if subscription.next > 0 { service.storeGuard.noteContact(session, with: subscription.next - 1) }
-        guard subscription.next <= UInt64(map.epoch) else {
+        guard subscription.next <= UInt64(committed.epoch) else {
             return service.storeGuard.notice(epoch: subscription.next - 1, of: session)
         }
-        var next = UInt64(map.epoch) + 1
+        var next = UInt64(committed.epoch) + 1
         let first = UInt32(truncatingIfNeeded: subscription.next)
         if first == 0 {
             context.push(try buildLatestFullMap(), to: session)
@@ -90,7 +91,7 @@ final class OSDMapPublisher: OSDMapComponent {
         var bytes = 0
         while let message = try nextMaps(for: session, from: first) {
             context.push(message, to: session)
-            guard session.osdEpoch < map.epoch else { break }
+            guard session.osdEpoch < committed.epoch else { break }
             bytes += (message.maps.values + message.incrementalMaps.values).reduce(0) {
                 $0 + $1.readableBytes
             }
@@ -115,7 +116,7 @@ final class OSDMapPublisher: OSDMapComponent {
     /// It is encoded again for peers that need older encodings.
     /// - Throws: ``MonitorStartError`` if an epoch is missing that should be there.
     private func buildMaps(from first: UInt32, to last: UInt32, limit: Int = .max) throws -> MOSDMap {
-        guard first == last, last == map.epoch else {
+        guard first == last, last == committed.epoch else {
             return try collectMaps(from: first, to: last, limit: limit)
         }
         return try cached(\.incremental) { try collectMaps(from: first, to: last, limit: limit) }
@@ -157,11 +158,11 @@ final class OSDMapPublisher: OSDMapComponent {
     /// A message with only the current full map (`build_latest_full`).
     func buildLatestFullMap() throws -> MOSDMap {
         try cached(\.full) {
-            guard let full = try service.history.fullMap(UInt64(map.epoch)) else {
-                throw MonitorStartError("osdmap/full_\(map.epoch) is not in the store")
+            guard let full = try service.history.fullMap(UInt64(committed.epoch)) else {
+                throw MonitorStartError("osdmap/full_\(committed.epoch) is not in the store")
             }
             var message = emptyMapMessage()
-            message.maps[map.epoch] = full
+            message.maps[committed.epoch] = full
             return message
         }
     }
@@ -169,13 +170,13 @@ final class OSDMapPublisher: OSDMapComponent {
     private func emptyMapMessage() -> MOSDMap {
         MOSDMap(
             fsid: context.monmap.fsid, encodeFeatures: context.quorum.terms.features,
-            oldestMap: UInt32(truncatingIfNeeded: service.firstCommitted), newestMap: map.epoch)
+            oldestMap: UInt32(truncatingIfNeeded: service.firstCommitted), newestMap: committed.epoch)
     }
 
     /// The next message for a session that lacks the maps from an epoch on, with at most `osd_map_message_max` epochs
     /// (`send_incremental`). Returns nil if the session was sent all of them.
     private func nextMaps(for session: Session, from epoch: UInt32) throws -> MOSDMap? {
-        guard session.osdEpoch < map.epoch, epoch <= map.epoch else { return nil }
+        guard session.osdEpoch < committed.epoch, epoch <= committed.epoch else { return nil }
         let first = max(epoch, session.osdEpoch + 1)
         guard UInt64(first) >= service.firstCommitted else {
             guard let full = try service.history.fullMap(service.firstCommitted) else {
@@ -186,7 +187,8 @@ final class OSDMapPublisher: OSDMapComponent {
             message.maps[session.osdEpoch] = full
             return message
         }
-        let more = first == map.epoch ? 0 : min(map.epoch - first, max(1, settings.mapMessageMax) - 1)
+        let more =
+            first == committed.epoch ? 0 : min(committed.epoch - first, max(1, settings.mapMessageMax) - 1)
         let message = try buildMaps(from: first, to: first + more, limit: messageLimit(for: session))
         session.osdEpoch = first + UInt32(message.incrementalMaps.count + message.maps.count - 1)
         return message
@@ -222,7 +224,7 @@ final class OSDMapPublisher: OSDMapComponent {
         ) rethrows -> CephMap<UInt32, ByteBuffer> {
             var maps: CephMap<UInt32, ByteBuffer> = [:]
             var epoch = max(UInt32(truncatingIfNeeded: service.firstCommitted), first)
-            while epoch <= min(map.epoch, last), remaining > 0, bytes > 0 {
+            while epoch <= min(committed.epoch, last), remaining > 0, bytes > 0 {
                 if let encoded = try read(UInt64(epoch)) {
                     maps[epoch] = encoded
                     bytes -= encoded.readableBytes
@@ -246,7 +248,7 @@ final class OSDMapPublisher: OSDMapComponent {
         _ part: WritableKeyPath<OSDMapMessageCache, MOSDMap?>, _ build: () throws -> MOSDMap
     ) throws -> MOSDMap {
         let source = OSDMapMessageCache.Source(
-            fsid: context.monmap.fsid, firstEpoch: service.firstCommitted, epoch: map.epoch,
+            fsid: context.monmap.fsid, firstEpoch: service.firstCommitted, epoch: committed.epoch,
             features: context.quorum.terms.features)
         if cache.source != source { cache.replace(with: source) }
         if let message = cache[keyPath: part] { return message }

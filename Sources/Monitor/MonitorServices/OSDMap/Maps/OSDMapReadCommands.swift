@@ -8,9 +8,10 @@ struct OSDMapReadCommands: OSDMapCommands {
     static let commands: [Command] = [
         read("osd stat") { handler, call in
             call.byLinesIfPlain(
-                call.reply(plain: handler.map.summaryText(at: handler.environment.now, withEpoch: true)) {
+                call.reply(plain: handler.committed.summaryText(at: handler.environment.now, withEpoch: true))
+                {
                     formatter in
-                    formatter.object("osdmap") { handler.map.dumpSummary(to: &$0) }
+                    formatter.object("osdmap") { handler.committed.dumpSummary(to: &$0) }
                 })
         },
         cachedRead("osd dump") { handler, call in
@@ -20,24 +21,26 @@ struct OSDMapReadCommands: OSDMapCommands {
         read("osd ls") { handler, call in
             _ = try handler.chosenMap(call)
             // From the present map, whatever epoch is requested.
-            let osds = handler.map.osdNumbers.filter(handler.map.exists)
+            let osds = handler.committed.osdNumbers.filter(handler.committed.exists)
             return call.reply(plain: osds.map(String.init).joined(separator: "\n")) {
                 $0.ints("osds", each: "osd", osds)
             }.byLines()
         },
         cachedRead("osd info") { handler, call in
-            let (map, form) = (handler.map, call.form)
+            let (committed, form) = (handler.committed, call.form)
             guard let osd = try call.osd() else {
                 return {
                     form.reply(
-                        plain: map.osdNumbers.filter(map.exists).map { map.printedOSD($0) + "\n" }.joined()
-                    ) { map.dumpOSDs(to: &$0) }.byLines()
+                        plain: committed.osdNumbers.filter(committed.exists).map {
+                            committed.printedOSD($0) + "\n"
+                        }.joined()
+                    ) { committed.dumpOSDs(to: &$0) }.byLines()
                 }
             }
-            guard map.exists(osd) else { throw CommandError(.invalid, "osd.\(osd) does not exist") }
+            guard committed.exists(osd) else { throw CommandError(.invalid, "osd.\(osd) does not exist") }
             return {
-                form.reply(plain: map.printedOSD(osd) + "\n") { formatter in
-                    formatter.object("osd_info") { map.dumpOSD(osd, to: &$0) }
+                form.reply(plain: committed.printedOSD(osd) + "\n") { formatter in
+                    formatter.object("osd_info") { committed.dumpOSD(osd, to: &$0) }
                 }.byLines()
             }
         },
@@ -46,24 +49,24 @@ struct OSDMapReadCommands: OSDMapCommands {
             return CommandReply(status: "got osdmap epoch \(map.epoch)", output: bytes)
         },
         read("osd getmaxosd") { handler, call in
-            let map = handler.map
+            let committed = handler.committed
             return call.byLinesIfPlain(
-                call.reply(plain: "max_osd = \(map.maxOSD) in epoch \(map.epoch)") { formatter in
+                call.reply(plain: "max_osd = \(committed.maxOSD) in epoch \(committed.epoch)") { formatter in
                     formatter.object("getmaxosd") {
-                        $0.int("epoch", map.epoch)
-                        $0.int("max_osd", map.maxOSD)
+                        $0.int("epoch", committed.epoch)
+                        $0.int("max_osd", committed.maxOSD)
                     }
                 })
         },
         cachedRead("osd utilization") { handler, call in
-            let (map, form) = (handler.map, call.form)
+            let (committed, form) = (handler.committed, call.form)
             return {
-                guard let utilization = map.utilization else { return CommandReply() }
+                guard let utilization = committed.utilization else { return CommandReply() }
                 return form.reply(plain: utilization.text) { $0.dump("utilization", utilization) }
             }
         },
         read("osd get-require-min-compat-client") { handler, _ in
-            CommandReply(text: "\(handler.map.requireMinCompatClient)\n")
+            CommandReply(text: "\(handler.committed.requireMinCompatClient)\n")
         },
         blocklistList("osd blocklist ls"),
         blocklistList("osd blacklist ls"),
@@ -71,11 +74,11 @@ struct OSDMapReadCommands: OSDMapCommands {
 
     private static func blocklistList(_ prefix: String) -> Command {
         read(prefix) { handler, call in
-            let map = handler.map
+            let committed = handler.committed
             func text(_ address: EntityAddress, _ time: UTime) -> String { "\(address) \(time)\n" }
             var reply = call.reply(
-                plain: map.blocklist.map { text($0.address, $0.time) }.joined()
-                    + map.rangeBlocklist.map { text($0.key, $0.value) }.joined()
+                plain: committed.blocklist.map { text($0.address, $0.time) }.joined()
+                    + committed.rangeBlocklist.map { text($0.key, $0.value) }.joined()
             ) { formatter in
                 func list(_ name: String, _ key: String, _ entries: [(EntityAddress, UTime)]) {
                     formatter.array(name) { list in
@@ -87,10 +90,10 @@ struct OSDMapReadCommands: OSDMapCommands {
                         }
                     }
                 }
-                list("blocklist", "addr", map.blocklist.map { ($0.address, $0.time) })
-                list("range_blocklist", "range", map.rangeBlocklist.map { ($0.key, $0.value) })
+                list("blocklist", "addr", committed.blocklist.map { ($0.address, $0.time) })
+                list("range_blocklist", "range", committed.rangeBlocklist.map { ($0.key, $0.value) })
             }
-            reply.status = "listed \(map.blocklist.count + map.rangeBlocklist.count) entries"
+            reply.status = "listed \(committed.blocklist.count + committed.rangeBlocklist.count) entries"
             return reply
         }
     }

@@ -25,9 +25,8 @@ struct OSDMapSettingCommands: OSDMapCommands {
                         + " backfilling is complete. Pass --yes-i-really-mean-it to proceed.")
             }
             try handler.service.dependencies.monMaps.mustBeWriteable()
-            try handler.service.drafts.reserveRound()
             handler.service.stretch.endStretchRecovery()
-            return .reply("Triggering healthy stretch mode")
+            return handler.commitIfChanged("Triggering healthy stretch mode")
         },
         write("osd force_recovery_stretch_mode") { handler, call in
             guard try call.isSure() else {
@@ -37,18 +36,21 @@ struct OSDMapSettingCommands: OSDMapCommands {
                         + " buckets (probably two data centers or availability zones?) and should have"
                         + " happened automaticallyPass --yes-i-really-mean-it to proceed.")
             }
-            try handler.service.drafts.reserveRound()
             try handler.service.stretch.forceStretchRecovery()
-            return .reply("Triggering recovery stretch mode")
+            return handler.commitIfChanged("Triggering recovery stretch mode")
         },
     ]
 
+    private func commitIfChanged(_ status: String) -> RequestOutcome {
+        draft.isEmpty ? .reply(status) : .propose(CommandReply(status: status), now: true)
+    }
+
     private static func ratioCommand(
-        _ prefix: String, _ kind: PendingOSDMap.Ratio
+        _ prefix: String, _ kind: OSDMapDraft.Ratio
     ) -> Command {
         write(prefix) { handler, call in
             let ratio = try call.arguments.requiredFloat("ratio")
-            handler.pending.setRatio(kind, to: Float(ratio))
+            handler.draft.setRatio(kind, to: Float(ratio))
             return .propose("\(prefix) \(CephNumber.general(ratio))")
         }
     }
@@ -61,19 +63,17 @@ struct OSDMapSettingCommands: OSDMapCommands {
                 "cannot set max_osd to \(count) which is > conf.mon_max_osd (\(settings.maxOSD))")
         }
         let limit = Int32(clamping: max(0, count))
-        if let osd = map.osdNumbers.first(where: { $0 >= limit && map.exists($0) }) {
+        if let osd = next.osdNumbers.first(where: { $0 >= limit && next.exists($0) }) {
             throw CommandError(
                 .busy,
                 "cannot shrink max_osd to \(count) because osd.\(osd) (and possibly others) still in use")
         }
-        pending.setMaxOSD(limit)
+        draft.setMaxOSD(limit)
         return .propose("set new max_osd = \(limit)")
     }
 
     private func requireClients(_ call: CommandCall) throws -> RequestOutcome {
         let release = try call.clientRelease(named: try call.arguments.required("version"))
-        var next = try service.pendingMap()
-        next.requireMinCompatClient = release
         let needed = next.minCompatClient
         guard release >= needed else {
             throw CommandError(
@@ -87,7 +87,7 @@ struct OSDMapSettingCommands: OSDMapCommands {
                 "cannot set require_min_compat_client to \(release.name): \(clients); add --yes-i-really-mean-it to"
                     + " do it anyway")
         }
-        pending.requireClients(release)
+        draft.requireClients(release)
         return .propose("set require_min_compat_client to \(release)")
     }
 
@@ -115,14 +115,14 @@ struct OSDMapSettingCommands: OSDMapCommands {
             throw CommandError(
                 .invalid, "unrecognized release \(name)" + UnsupportedRelease.advice(ifNamed: name))
         }
-        if release == map.requireOSDRelease { return .reply("") }
-        if map.requireOSDRelease < .luminous, !isSure {
+        if release == next.requireOSDRelease { return .reply("") }
+        if next.requireOSDRelease < .luminous, !isSure {
             throw CommandError(
                 .operationNotPermitted,
                 "Not advisable to continue since current 'require_osd_release' refers to a very old Ceph"
                     + " release. Pass --yes-i-really-mean-it if you really wish to continue.")
         }
-        guard map.upOSDCount > 0 || isSure else { throw CommandError.noOSDsUp }
+        guard next.upOSDCount > 0 || isSure else { throw CommandError.noOSDsUp }
         // A monitor accepts its own release and the two before it.
         if call.release >= .reef, Int(release.rawValue) + 2 < Int(call.release.rawValue) {
             throw CommandError(.operationNotPermitted, "not supported for this release")
@@ -130,7 +130,7 @@ struct OSDMapSettingCommands: OSDMapCommands {
         guard release >= .mimic, let needed = ReleaseRequirements.of(release) else {
             throw CommandError(.operationNotPermitted, "not supported for this release yet")
         }
-        guard release >= map.requireOSDRelease || call.release < .reef else { throw Self.loweredRelease }
+        guard release >= next.requireOSDRelease || call.release < .reef else { throw Self.loweredRelease }
         guard context.monmap.requiredFeatures.contains(needed.monitors) else {
             let advice =
                 release <= context.quorum.terms.newestRelease
@@ -138,13 +138,13 @@ struct OSDMapSettingCommands: OSDMapCommands {
                 : ""
             throw CommandError(.operationNotPermitted, "not all mons are \(release)\(advice)")
         }
-        guard map.upOSDFeatures.contains(needed.connections) || isSure else {
+        guard next.upOSDFeatures.contains(needed.connections) || isSure else {
             throw CommandError(
                 .operationNotPermitted,
                 "not all up OSDs have CEPH_FEATURE_SERVER_\(release.name.uppercased()) feature")
         }
-        guard release >= map.requireOSDRelease else { throw Self.loweredRelease }
-        pending.requireOSDs(release)
+        guard release >= next.requireOSDRelease else { throw Self.loweredRelease }
+        draft.requireOSDs(release)
         return .propose("")
     }
 
@@ -163,8 +163,8 @@ struct OSDMapSettingCommands: OSDMapCommands {
                     + " add --yes-i-really-mean-it and add 'crimson' to the experimental features config. "
                     + " This setting is irrevocable.")
         }
-        if map.allowCrimson { return .reply("") }
-        pending.allowCrimson()
+        if next.allowCrimson { return .reply("") }
+        draft.allowCrimson()
         return .propose("")
     }
 }

@@ -8,29 +8,32 @@ struct ReleaseUpgrade: OSDMapComponent {
     let service: OSDMapService
 
     func convertForNewRelease(
-        _ next: OSDMap, _ nextCreating: CreatingPGs, into transaction: inout StoreTransaction
+        _ changes: inout OSDMap.Incremental, _ nextCreating: CreatingPGs,
+        into transaction: inout StoreTransaction
     ) throws {
         // A new cluster begins with a full map.
         guard pending.fullMap.readableBytes == 0 else { return }
-        let (old, new) = (map.requireOSDRelease, next.requireOSDRelease)
+        let (old, new) = (committed.requireOSDRelease, next.requireOSDRelease)
         if old < .nautilus, new >= .nautilus {
             for number in next.pools.keys where nextCreating.isCreating(number) {
-                pending.withPool(number, of: next) { $0.flags.insert(.creating) }
+                changes.withPool(number, of: next) { $0.flags.insert(.creating) }
             }
-            for (address, time) in next.blocklist {
-                pending.convertBlocklistEntry(address, until: time)
+            // The new entries match both protocols.
+            for (address, time) in next.blocklist where address.kind != .any {
+                changes.newBlocklist[address.with(kind: .any)] = time
+                changes.oldBlocklist.append(address)
             }
         }
         guard old < .octopus, new >= .octopus else { return }
         for (number, pool) in next.pools {
             let mode = PGPool.CacheMode(rawValue: pool.cacheMode)
             if mode == .forward {
-                pending.withPool(number, of: next) { $0.cacheMode = PGPool.CacheMode.proxy.rawValue }
+                changes.withPool(number, of: next) { $0.cacheMode = PGPool.CacheMode.proxy.rawValue }
             } else if mode == .readforward {
-                pending.withPool(number, of: next) { $0.cacheMode = PGPool.CacheMode.readproxy.rawValue }
+                changes.withPool(number, of: next) { $0.cacheMode = PGPool.CacheMode.readproxy.rawValue }
             }
             if !pool.removedSnaps.isEmpty {
-                pending.withPool(number, of: next) { $0.removedSnaps = SnapIntervalSet() }
+                changes.withPool(number, of: next) { $0.removedSnaps = SnapIntervalSet() }
             }
         }
         try service.snapshots.combinePurgedSnaps(into: &transaction)

@@ -71,15 +71,15 @@ final class StoredOSDMaps: OSDMapComponent {
         guard service.lastCommitted - service.firstCommitted > settings.minOSDMapEpochs else { return nil }
         if settings.blocksTrim { return "mon_debug_block_osdmap_trim is set" }
         if !service.pgCreation.creating.pgs.isEmpty { return "PGs are still being created" }
-        return map.osdsThatBlockTrimming
+        return committed.osdsThatBlockTrimming
     }
 
     /// The oldest epoch that may still be needed: by a PG that has not been clean since, or by an OSD that is up. An
     /// OSD that is down catches up when it boots.
     var minLastEpochClean: UInt32 {
-        let map = map
-        return osdEpochs.lazy.filter { map.isUp($0.key) }.map(\.value).reduce(
-            lastEpochClean.lowerBound(map), min)
+        let committed = committed
+        return osdEpochs.lazy.filter { committed.isUp($0.key) }.map(\.value).reduce(
+            lastEpochClean.lowerBound(committed), min)
     }
 
     /// Stores the full map of the first epoch that remains after a trim.
@@ -170,7 +170,7 @@ final class StoredOSDMaps: OSDMapComponent {
             }
         }
         guard pruned > 0 else { return }
-        environment.log(1, .mon, "osdmap full prune encoded e\(pending.epoch)")
+        environment.log(1, .mon, "osdmap full prune encoded e\(next.epoch)")
         transaction.put(service.name, Self.manifestKey, CephEncoder.encode(manifest))
     }
 
@@ -192,7 +192,7 @@ final class StoredOSDMaps: OSDMapComponent {
     func noteBeacon(_ beacon: MOSDBeacon, from osd: Int32, at epoch: UInt32) {
         osdEpochs[osd] = epoch
         for pg in beacon.pgs {
-            guard let pool = map.pools[pg.pool] else { continue }
+            guard let pool = committed.pools[pg.pool] else { continue }
             lastEpochClean.report(pg, beacon.minLastEpochClean, limit: pool.pgNum)
         }
     }

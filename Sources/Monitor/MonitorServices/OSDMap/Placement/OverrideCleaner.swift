@@ -30,26 +30,32 @@ final class OverrideCleaner: OSDMapComponent {
     var isSearching: Bool { isRunning || search != nil }
 
     private var scope: OverrideScope? {
-        checkedEpoch == map.epoch ? OverrideScope(of: pending.incremental, on: map) : nil
+        checkedEpoch == committed.epoch ? OverrideScope(of: pending.incremental, on: committed) : nil
     }
 
     private var primer: PGTempPrimer? {
-        settings.primesPGTemp ? PGTempPrimer(map: map, creating: service.pgCreation.creating) : nil
+        settings.primesPGTemp
+            ? PGTempPrimer(committed: committed, creating: service.pgCreation.creating) : nil
     }
 
     /// Starts a search if one is needed. Returns whether the pending map can be encoded now.
     func prepare() -> Bool {
         guard !isSearching else { return !isRunning }
+        // The encoder reports a CRUSH map that cannot be decoded.
+        guard (try? service.encodePendingCrush()) != nil else { return true }
         let (incremental, scope) = (pending.incremental, scope)
         let count =
-            scope?.estimatedChecks(on: map) ?? map.pgTemp.count + map.upmapCount + pending.newPGTemp.count
+            scope?.estimatedChecks(on: committed) ?? committed.pgTemp.count + committed.upmapCount
+            + pending.newPGTemp.count
         // With other weights, CRUSH may exhaust its tries, which makes each check a hundred times slower.
         let isReweighted = !incremental.newWeight.isEmpty || incremental.crush.readableBytes > 0
         guard count > (isReweighted ? 0 : Self.inlineLimit) else { return true }
         isRunning = true
-        context.scheduler.compute { [map, primer, withPrimaries = context.has(.primaryUpmapCleanup)] in
+        context.scheduler.compute {
+            [committed, next, primer, withPrimaries = context.has(.primaryUpmapCleanup)] in
             Self.find(
-                after: incremental, on: map, primer, checksAll: scope == nil, withPrimaries: withPrimaries)
+                after: incremental, from: committed, to: next, primer, checksAll: scope == nil,
+                withPrimaries: withPrimaries)
         } completion: { [self, began = term] result in
             guard term == began else { return }
             (isRunning, search) = (false, result)
@@ -59,18 +65,17 @@ final class OverrideCleaner: OSDMapComponent {
     }
 
     private static func find(
-        after incremental: OSDMap.Incremental, on map: OSDMap, _ primer: PGTempPrimer?, checksAll: Bool,
+        after incremental: OSDMap.Incremental, from committed: OSDMap, to next: OSDMap,
+        _ primer: PGTempPrimer?, checksAll: Bool,
         withPrimaries: Bool
     ) -> Search {
         var (search, incremental) = (Search(incremental: incremental), incremental)
-        incremental.newState.removeAll { $0.value.isEmpty }
-        // The encoder reports an incremental that does not apply.
-        guard var next = try? map.applying(incremental) else { return search }
-        search.primed = primer?.entries(after: incremental) { next } ?? [:]
+        var next = next
+        search.primed = primer?.entries(after: incremental, next: next) ?? [:]
         for (pg, osds) in search.primed {
             (incremental.newPGTemp[pg], next.pgTemp[pg]) = (osds, osds.isEmpty ? nil : osds)
         }
-        let scope = checksAll ? nil : OverrideScope(of: incremental, on: map)
+        let scope = checksAll ? nil : OverrideScope(of: incremental, on: committed)
         var corrections = OSDMap.Incremental()
         corrections.cleanTemporaries(old: next, next: scope?.temporaries(of: next) ?? next)
         corrections.cleanUpmaps(next: scope?.upmaps(of: next) ?? next, withPrimaries: withPrimaries)
@@ -83,24 +88,25 @@ final class OverrideCleaner: OSDMapComponent {
         search.take().flatMap { $0.incremental == pending.incremental ? $0 : nil }
     }
 
-    func prime(searched search: Search?) throws {
-        let entries =
-            try search?.primed ?? primer?.entries(after: pending.incremental) { try service.pendingMap() }
-        for (pg, osds) in entries ?? [:] { pending.setPGTemp(of: pg, to: osds) }
+    func prime(searched search: Search?) {
+        let entries = search?.primed ?? primer?.entries(after: pending.incremental, next: next) ?? [:]
+        service.drafts.add { for (pg, osds) in entries { $0.setPGTemp(of: pg, to: osds) } }
     }
 
-    func clean(in next: OSDMap, searched search: Search?) {
+    func clean(_ changes: inout OSDMap.Incremental, searched search: Search?) {
         let scope = search.map { OverrideScope(only: $0.failing) } ?? scope
         let (temporaries, upmaps) = (scope?.temporaries(of: next) ?? next, scope?.upmaps(of: next) ?? next)
         inlineChecks += temporaries.pgTemp.count + upmaps.upmapCount
-        pending.cleanTemporaries(old: map, next: temporaries)
-        let before = pending.incremental
+        changes.cleanTemporaries(old: committed, next: temporaries)
+        let before = changes
         if upmaps.upmapCount > 0 {
-            pending.cleanUpmaps(next: upmaps, withPrimaries: context.has(.primaryUpmapCleanup))
+            changes.cleanUpmaps(next: upmaps, withPrimaries: context.has(.primaryUpmapCleanup))
         }
         // A corrected upmap can make a pg_temp useless, which the next epoch must find.
-        checkedEpoch = pending.incremental == before ? pending.epoch : nil
+        checkedEpoch = changes == before ? next.epoch : nil
     }
+
+    func createPending() { search = nil }
 
     func onRestart() { (checkedEpoch, search, isRunning, term) = (nil, nil, false, term + 1) }
 }

@@ -17,7 +17,8 @@ final class PGCreation: OSDMapComponent {
     private var pendingForcedPGs: CephMap<PGID, CreatingPGs.PG> = [:]
     /// PGs to create, by OSD and by the epoch in which they were assigned.
     private var creates: [Int32: CephMap<UInt32, [ShardedPGID]>] = [:]
-    /// The map epoch and the scan epoch for which `creates` was computed.
+    /// The PGs, the map epoch and the scan epoch for which `creates` was computed.
+    private var assignedPGs: CephMap<PGID, CreatingPGs.PG> = [:]
     private var createsEpoch: UInt32 = 0
     private var createsScan: UInt32 = 0
 
@@ -31,39 +32,34 @@ final class PGCreation: OSDMapComponent {
             CreatingPGs.self, from: value, named: "\(Self.creatingPrefix)/creating")
     }
 
-    /// The PGs to create once `next` is the map (`update_pending_pgs`).
-    func creatingPGs(in next: OSDMap) -> CreatingPGs {
+    /// The PGs to create in the next map (`update_pending_pgs`).
+    /// - Parameter time: the time of that map.
+    func nextCreating(at time: UTime) -> CreatingPGs {
         var result = creating
-        if result.lastScanEpoch < pending.epoch {
-            queueNewPools(map.pools, &result)
-            queueNewPools(pending.newPools, &result)
-            for number in pending.oldPools {
-                result.remove(number)
-                service.history.forgetPool(number)
-            }
+        if result.lastScanEpoch < next.epoch {
+            queueNewPools(at: time, &result)
             for pg in pendingCreatedPGs {
                 result.createdPools.insert(pg.pool)
                 result.pgs[pg] = nil
             }
-            pendingCreatedPGs = []
-            result.lastScanEpoch = map.epoch
+            for number in pending.oldPools { result.remove(number) }
+            result.lastScanEpoch = committed.epoch
         }
         for (pg, info) in pendingForcedPGs { result.pgs[pg] = info }
         result.pgs.removeAll { !next.pgExists($0.key) }
         takeFromQueue(&result)
-        trackIntervals(&result, next)
+        trackIntervals(&result)
         return result
     }
 
-    private func queueNewPools(_ pools: CephMap<Int64, PGPool>, _ result: inout CreatingPGs) {
-        for (number, pool) in pools {
-            let rule = map.ruleNumber(of: pool)
-            guard !result.createdPools.contains(number), rule != nil, !pending.oldPools.contains(number),
+    private func queueNewPools(at time: UTime, _ result: inout CreatingPGs) {
+        for (number, pool) in next.pools {
+            guard !result.createdPools.contains(number), next.ruleNumber(of: pool) != nil,
                 result.lastScanEpoch == 0 || pool.lastChange > result.lastScanEpoch
             else { continue }
             var entry = result.queue[number] ?? CreatingPGs.Pool()
             entry.created = pool.lastChange
-            entry.modified = pending.modified
+            entry.modified = time
             entry.end = UInt64(pool.pgNum)
             result.queue[number] = entry
             result.createdPools.insert(number)
@@ -82,7 +78,7 @@ final class PGCreation: OSDMapComponent {
                 guard !result.pgs.contains(pg) else { continue }
                 var info = CreatingPGs.PG()
                 // The present epoch, so that OSDs need not look at many old maps.
-                info.createEpoch = pending.epoch
+                info.createEpoch = next.epoch
                 info.createStamp = entry.modified
                 result.pgs[pg] = info
             }
@@ -92,22 +88,22 @@ final class PGCreation: OSDMapComponent {
     }
 
     /// Records which OSDs would have served a PG before it was created.
-    private func trackIntervals(_ result: inout CreatingPGs, _ next: OSDMap) {
+    private func trackIntervals(_ result: inout CreatingPGs) {
         guard !result.pgs.isEmpty, context.monmap.minMonRelease >= .octopus else { return }
         let mapper = PGMapper(next)
         result.pgs = CephMap(
             inAnyOrder: result.pgs.map { pg, info in
                 mapper.locate(pg)
                 var info = info
-                info.update(mapper.placement, of: pg, old: map, next: next, epoch: pending.epoch)
+                info.update(mapper.placement, of: pg, old: committed, next: next, epoch: next.epoch)
                 return (key: pg, value: info)
             })
     }
 
     /// Finds the PGs to create, by OSD and by the epoch in which they were assigned (`update_creating_pgs`).
     private func updateCreates() {
-        guard createsEpoch != map.epoch || createsScan != creating.lastScanEpoch else { return }
-        createsEpoch = map.epoch
+        guard createsEpoch != committed.epoch || createsScan != creating.lastScanEpoch else { return }
+        createsEpoch = committed.epoch
         createsScan = creating.lastScanEpoch
         guard !creating.pgs.isEmpty else {
             creates = [:]
@@ -117,22 +113,28 @@ final class PGCreation: OSDMapComponent {
         for (osd, byEpoch) in creates {
             for (epoch, pgs) in byEpoch { for pg in pgs { before[pg] = (osd, epoch) } }
         }
-        var next: [Int32: CephMap<UInt32, [ShardedPGID]>] = [:]
-        let mapper = PGMapper(map)
-        for (pg, info) in creating.pgs where map.pgExists(pg) {
+        var assigned: [Int32: CephMap<UInt32, [ShardedPGID]>] = [:]
+        let mapper = PGMapper(committed)
+        for (pg, info) in creating.pgs where committed.pgExists(pg) {
             mapper.locate(pg)
             let primary = mapper.placement.actingPrimary
             var target = ShardedPGID(pg)
-            if map.pools[pg.pool]?.isErasure ?? false,
+            if committed.pools[pg.pool]?.isErasure ?? false,
                 let position = mapper.placement.acting.firstIndex(of: primary)
             {
                 target.shard = Int8(clamping: position)
             }
-            var epoch = before.isEmpty ? info.createEpoch : map.epoch
-            if let known = before[target], known.osd == primary { epoch = known.epoch }
-            next[primary, default: [:]][epoch, default: []].append(target)
+            var epoch = before.isEmpty ? info.createEpoch : committed.epoch
+            // An OSD is sent a PG only once, unless the PG was forced since.
+            if let known = before[target], known.osd == primary,
+                assignedPGs[pg]?.createEpoch == info.createEpoch
+            {
+                epoch = known.epoch
+            }
+            assigned[primary, default: [:]][epoch, default: []].append(target)
         }
-        creates = next
+        creates = assigned
+        assignedPGs = creating.pgs
     }
 
     func sendCreates(to session: Session) {
@@ -140,9 +142,9 @@ final class PGCreation: OSDMapComponent {
             return
         }
         updateCreates()
-        guard let osd = Int32(exactly: session.name.number), map.isUp(osd), let tasks = creates[osd]
+        guard let osd = Int32(exactly: session.name.number), committed.isUp(osd), let tasks = creates[osd]
         else { return }
-        var message = MOSDPGCreate2(epoch: map.epoch)
+        var message = MOSDPGCreate2(epoch: committed.epoch)
         var last: UInt32?
         for (epoch, pgs) in tasks where UInt64(epoch) >= subscription.next {
             last = epoch
@@ -162,15 +164,24 @@ final class PGCreation: OSDMapComponent {
 
     func noteCreated(_ pg: PGID) { pendingCreatedPGs.append(pg) }
 
-    /// Adds a lost PG to the list with the next epoch.
-    func force(_ pg: PGID) {
-        var info = CreatingPGs.PG()
-        info.createEpoch = map.epoch
-        info.createStamp = environment.now
-        pendingForcedPGs[pg] = info
+    /// Whether OSDs are asked to create a PG, and will. They ignore the request unless the pool has the flag `creating`.
+    func isUnderWay(_ pg: PGID) -> Bool {
+        creating.pgs.contains(pg) && next.pools[pg.pool]?.flags.contains(.creating) == true
     }
 
-    func createPending() { pendingForcedPGs = [:] }
+    /// Adds a lost PG to the list with the next epoch. If the OSDs have ignored PGs of its pool, they are asked again.
+    func force(_ pg: PGID) {
+        var info = CreatingPGs.PG()
+        info.createEpoch = committed.epoch
+        info.createStamp = environment.now
+        let ignored = creating.pgs.keys.filter { $0.pool == pg.pool && !isUnderWay($0) }
+        for forced in ignored + [pg] { pendingForcedPGs[forced] = info }
+    }
+
+    func createPending() {
+        pendingCreatedPGs = []
+        pendingForcedPGs = [:]
+    }
 
     /// Keeps `creates`, so that a PG whose primary is unchanged is not sent to that OSD again.
     func forgetState() { (creating, createsEpoch, createsScan) = (CreatingPGs(), 0, 0) }

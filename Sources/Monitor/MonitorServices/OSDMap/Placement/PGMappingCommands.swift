@@ -15,20 +15,21 @@ struct PGMappingCommands: OSDMapCommands {
         let poolName = try call.arguments.required("pool")
         let object = try call.arguments.required("object")
         let namespace = try call.arguments.string("nspace") ?? ""
-        guard let number = map.pool(named: poolName), let pool = map.pools[number],
-            let raw = map.pg(ofObject: object, pool: number, namespace: namespace)
+        guard let number = committed.pool(named: poolName), let pool = committed.pools[number],
+            let raw = committed.pg(ofObject: object, pool: number, namespace: namespace)
         else { throw CommandError(.noEntry, "pool \(poolName) does not exist") }
         let pg = pool.actualPG(raw)
-        let placement = map.placement(of: pg)
+        let placement = committed.placement(of: pg)
         let name = namespace.isEmpty ? object : "\(namespace)/\(object)"
         func set(_ osds: [Int32], _ primary: Int32) -> String { "(\(osds.inBrackets), p\(primary))" }
         let reply = call.reply(
-            plain: "osdmap e\(map.epoch) pool '\(poolName)' (\(number)) object '\(name)' -> pg \(raw) (\(pg))"
+            plain:
+                "osdmap e\(committed.epoch) pool '\(poolName)' (\(number)) object '\(name)' -> pg \(raw) (\(pg))"
                 + " -> up \(set(placement.up, placement.upPrimary))"
                 + " acting \(set(placement.acting, placement.actingPrimary))"
         ) { formatter in
             formatter.object("osd_map") {
-                $0.int("epoch", map.epoch)
+                $0.int("epoch", committed.epoch)
                 $0.string("pool", poolName)
                 $0.int("pool_id", number)
                 $0.stream("objname", name)
@@ -45,18 +46,18 @@ struct PGMappingCommands: OSDMapCommands {
 
     private func mapPG(_ call: CommandCall) throws -> CommandReply {
         let raw = try call.pg()
-        guard let pool = map.pools[raw.pool], call.release < .reef || map.pgExists(raw) else {
+        guard let pool = committed.pools[raw.pool], call.release < .reef || committed.pgExists(raw) else {
             let name = try call.arguments.required("pgid")
             throw Self.missingPG(raw, call, beforeReef: "pg '\(name)' does not exist")
         }
         let pg = pool.actualPG(raw)
-        let placement = map.placement(of: raw)
+        let placement = committed.placement(of: raw)
         let reply = call.reply(
-            plain: "osdmap e\(map.epoch) pg \(raw) (\(pg)) -> up \(placement.up.inBrackets)"
+            plain: "osdmap e\(committed.epoch) pg \(raw) (\(pg)) -> up \(placement.up.inBrackets)"
                 + " acting \(placement.acting.inBrackets)"
         ) { formatter in
             formatter.object("pg_map") {
-                $0.int("epoch", map.epoch)
+                $0.int("epoch", committed.epoch)
                 $0.stream("raw_pgid", raw)
                 $0.stream("pgid", pg)
                 $0.ints("up", each: "up_osd", placement.up)
@@ -69,23 +70,24 @@ struct PGMappingCommands: OSDMapCommands {
     /// Forces a PG to peer again by setting a pg_temp that the OSDs then revert.
     private func repeer(_ call: CommandCall) throws -> RequestOutcome {
         let pg = try call.pg()
-        guard map.pgExists(pg) else {
+        guard next.pgExists(pg) else {
             let name = try call.arguments.required("pgid")
             throw Self.missingPG(pg, call, beforeReef: "pg '\(name)' does not exist")
         }
-        let placement = map.placement(of: pg)
+        try waitForPendingPGTemp(of: pg)
+        let placement = next.placement(of: pg)
         let primary = placement.actingPrimary
         guard primary >= 0 else { throw CommandError(.again, "pg currently has no primary") }
         var osds = [primary]
         if placement.acting.count <= 1 {
-            guard let other = map.osdNumbers.first(where: { $0 != primary && map.isUp($0) }) else {
+            guard let other = next.osdNumbers.first(where: { $0 != primary && next.isUp($0) }) else {
                 throw CommandError(.again, "not enough up OSDs in the cluster to force repeer")
             }
             osds.append(other)
         }
         // In a pool with EC optimizations, OSDs abort on a pg_temp that lacks an entry for a shard.
-        if call.release >= .tentacle, let pool = map.pools[pg.pool] { osds = pool.resized(osds) }
-        pending.setPGTemp(of: pg, to: osds)
+        if call.release >= .tentacle, let pool = next.pools[pg.pool] { osds = pool.resized(osds) }
+        draft.setPGTemp(of: pg, to: osds)
         return .propose("")
     }
 }

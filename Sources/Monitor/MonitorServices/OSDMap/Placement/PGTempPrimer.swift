@@ -3,7 +3,7 @@ import CephPlacement
 
 /// Sets pg_temp ahead of a change of placement, which saves the OSDs an epoch.
 struct PGTempPrimer: Sendable {
-    let map: OSDMap
+    let committed: OSDMap
     let creating: CreatingPGs
 
     /// The maximum number of PGs checked in one commit; Ceph limits the time to half a second.
@@ -13,16 +13,13 @@ struct PGTempPrimer: Sendable {
     ///
     /// Only PGs that have a pg_temp are mapped. For any other PG, Ceph's rule can only remove the pg_temp, which enlarges the
     /// incremental and changes nothing.
-    func entries(after incremental: OSDMap.Incremental, next: () throws -> OSDMap) rethrows -> CephMap<
-        PGID, [Int32]
-    > {
-        guard incremental.fullMap.readableBytes == 0, !map.pgTemp.isEmpty, changesPlacement(incremental)
+    func entries(after incremental: OSDMap.Incremental, next: OSDMap) -> CephMap<PGID, [Int32]> {
+        guard incremental.fullMap.readableBytes == 0, !committed.pgTemp.isEmpty, changesPlacement(incremental)
         else { return [:] }
-        let next = try next()
-        let (before, after) = (PGMapper(map), PGMapper(next))
+        let (before, after) = (PGMapper(committed), PGMapper(next))
         var entries = CephMap<PGID, [Int32]>()
-        for pg in map.pgTemp.keys.prefix(Self.primeLimit)
-        where map.pgExists(pg) && creating.pgs[pg] == nil && incremental.newPGTemp[pg] == nil {
+        for pg in committed.pgTemp.keys.prefix(Self.primeLimit)
+        where committed.pgExists(pg) && creating.pgs[pg] == nil && incremental.newPGTemp[pg] == nil {
             entries[pg] = entry(for: pg, before, after, pool: next.pools[pg.pool])
         }
         return entries
@@ -30,7 +27,7 @@ struct PGTempPrimer: Sendable {
 
     private func changesPlacement(_ incremental: OSDMap.Incremental) -> Bool {
         if incremental.crush.readableBytes > 0 || !incremental.newUpClient.isEmpty { return true }
-        return incremental.newState.contains { $0.value.contains(.up) && map.isUp($0.key) }
+        return incremental.newState.contains { $0.value.contains(.up) && committed.isUp($0.key) }
             || !incremental.newWeight.isEmpty
     }
 

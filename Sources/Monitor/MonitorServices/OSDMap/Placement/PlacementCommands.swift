@@ -13,19 +13,19 @@ struct PlacementCommands: OSDMapCommands {
         write("osd rm-pg-upmap") { handler, call in
 
             let pg = try handler.upmapPG(call)
-            handler.pending.removeUpmap(of: pg)
+            handler.draft.removeUpmap(of: pg)
             return .propose("clear \(pg) pg_upmap mapping")
         },
         write("osd pg-upmap-items") { try $0.setUpmapItems($1) },
         write("osd rm-pg-upmap-items") { handler, call in
 
             let pg = try handler.upmapPG(call)
-            handler.pending.removeUpmapItems(of: pg)
+            handler.draft.removeUpmapItems(of: pg)
             return .propose("clear \(pg) pg_upmap_items mapping")
         },
         write("osd rm-primary-temp") { handler, call in
             let pg = try handler.existingPG(call).pg
-            handler.pending.setPrimaryTemp(of: pg, to: -1)
+            handler.draft.setPrimaryTemp(of: pg, to: -1)
             return .propose("set \(pg) primary_temp mapping to -1")
         },
         write("osd force-create-pg") { try $0.forceCreate($1) },
@@ -43,9 +43,10 @@ struct PlacementCommands: OSDMapCommands {
 
     private func setPGTemp(_ call: CommandCall) throws -> RequestOutcome {
         let (pg, pool) = try existingPG(call)
+        try waitForPendingPGTemp(of: pg)
         let osds = try call.arguments.has("id") ? call.osds() : []
         if osds.isEmpty {
-            pending.setPGTemp(of: pg, to: [])
+            draft.setPGTemp(of: pg, to: [])
             return .propose("done cleaning up pg_temp of \(pg)")
         }
         for osd in osds { try checkExists(osd) }
@@ -56,7 +57,7 @@ struct PlacementCommands: OSDMapCommands {
                 "pg_temp of \(pg) needs \(pool.size) osds, one for each shard, because its pool has"
                     + " allow_ec_optimizations")
         }
-        pending.setPGTemp(of: pg, to: osds)
+        draft.setPGTemp(of: pg, to: osds)
         return .propose("set \(pg) pg_temp mapping to \(osds.inBrackets)")
     }
 
@@ -66,7 +67,7 @@ struct PlacementCommands: OSDMapCommands {
         // Since 18, clearing the mapping has its own command.
         if osd != -1 || call.release >= .reef { try checkExists(osd) }
         try requireFirefly(for: "primary-temp")
-        pending.setPrimaryTemp(of: pg, to: osd)
+        draft.setPrimaryTemp(of: pg, to: osd)
         return .propose("set \(pg) primary_temp mapping to \(osd)")
     }
 
@@ -74,10 +75,10 @@ struct PlacementCommands: OSDMapCommands {
 
     /// The PG of an upmap command. Throws unless the map requires clients that understand upmaps.
     private func upmapPG(_ call: CommandCall) throws -> PGID {
-        guard map.requireMinCompatClient >= .luminous else {
+        guard next.requireMinCompatClient >= .luminous else {
             throw CommandError(
                 .operationNotPermitted,
-                "min_compat_client \(map.requireMinCompatClient) < luminous, which is required for pg-upmap."
+                "min_compat_client \(next.requireMinCompatClient) < luminous, which is required for pg-upmap."
                     + " Try 'ceph osd set-require-min-compat-client luminous' before using the new interface")
         }
         try service.checkClusterFeatures(.osdMapPGUpmap)
@@ -87,7 +88,7 @@ struct PlacementCommands: OSDMapCommands {
     private func setUpmap(_ call: CommandCall) throws -> RequestOutcome {
         let pg = try upmapPG(call)
         let wanted = try call.osds()
-        if let pool = map.pools[pg.pool] { try checkCount(wanted.count, pool) }
+        if let pool = next.pools[pg.pool] { try checkCount(wanted.count, pool) }
         var osds: [Int32] = []
         var status = ""
         for osd in wanted {
@@ -101,7 +102,7 @@ struct PlacementCommands: OSDMapCommands {
         guard !osds.isEmpty else {
             throw CommandError(.invalid, status + "no valid upmap items(pairs) is specified")
         }
-        pending.setUpmap(of: pg, to: osds)
+        draft.setUpmap(of: pg, to: osds)
         return .propose(status + "set \(pg) pg_upmap mapping to \(osds.inBrackets)")
     }
 
@@ -111,7 +112,7 @@ struct PlacementCommands: OSDMapCommands {
         guard osds.count % 2 == 0 else {
             throw CommandError(.invalid, "you must specify pairs of osd ids to be remapped")
         }
-        let size = map.pools[pg.pool].map { Int($0.size) } ?? 0
+        let size = next.pools[pg.pool].map { Int($0.size) } ?? 0
         guard osds.count / 2 <= size else {
             throw CommandError(.invalid, "num of osd pairs (\(osds.count / 2)) > pool size (\(size))")
         }
@@ -135,7 +136,7 @@ struct PlacementCommands: OSDMapCommands {
         guard !items.isEmpty else {
             throw CommandError(.invalid, status + "no valid upmap items(pairs) is specified")
         }
-        pending.setUpmapItems(of: pg, to: items)
+        draft.setUpmapItems(of: pg, to: items)
         let list = items.map { "\($0.first)->\($0.second)" }.joined(separator: ",")
         return .propose(status + "set \(pg) pg_upmap_items mapping to [\(list)]")
     }
@@ -144,7 +145,7 @@ struct PlacementCommands: OSDMapCommands {
 
     private func forceCreate(_ call: CommandCall) throws -> RequestOutcome {
         let pg = try call.pg()
-        guard map.pgExists(pg) else {
+        guard next.pgExists(pg) else {
             throw Self.missingPG(pg, call, beforeReef: "pg \(pg) should not exist")
         }
         guard try call.isSure() else {
@@ -155,11 +156,12 @@ struct PlacementCommands: OSDMapCommands {
                     + " certain that all copies of the PG are in fact lost and you are willing to accept"
                     + " that the data is permanently destroyed.  Pass --yes-i-really-mean-it to proceed.")
         }
-        guard service.pgCreation.creating.pgs[pg] == nil else { return .reply("pg \(pg) already creating") }
-        try service.drafts.reserveRound()
-        service.pgCreation.force(pg)
+        guard !service.pgCreation.isUnderWay(pg) else { return .reply("pg \(pg) already creating") }
+        // The OSD creates the PG in the committed map.
+        guard committed.pgExists(pg) else { throw service.drafts.nextRound() }
+        ifKept { service.pgCreation.force(pg) }
         // OSDs must not ignore the PG, and the pool's pg_num must not change until the PG exists.
-        service.withPendingPool(pg.pool) { $0.flags.insert(.creating) }
+        withPool(pg.pool) { $0.flags.insert(.creating) }
         return .propose("pg \(pg) now creating, ok")
     }
 }

@@ -12,22 +12,22 @@ struct UpmapPrimaryCommands: OSDMapCommands {
             try handler.checkClientsKnowPrimaries()
             let pg = try handler.existingPG(call).pg
             // An existing entry can be removed even from an erasure coded pool.
-            if handler.map.pgUpmapPrimaries[pg] == nil { try handler.checkIsReplicated(pg) }
-            handler.pending.removeUpmapPrimary(of: pg)
+            if handler.next.pgUpmapPrimaries[pg] == nil { try handler.checkIsReplicated(pg) }
+            handler.draft.removeUpmapPrimary(of: pg)
             return .propose("clear \(pg) pg_upmap_primary mapping")
         },
         write("osd rm-pg-upmap-primary-all") { handler, _ in
             try handler.checkClientsKnowPrimaries()
-            for pg in handler.map.pgUpmapPrimaries.keys { handler.pending.removeUpmapPrimary(of: pg) }
+            for pg in handler.next.pgUpmapPrimaries.keys { handler.draft.removeUpmapPrimary(of: pg) }
             return .propose("cleared all pg_upmap_primary mappings")
         },
     ]
 
     private func checkClientsKnowPrimaries() throws {
-        guard map.requireMinCompatClient >= .reef else {
+        guard next.requireMinCompatClient >= .reef else {
             throw CommandError(
                 .operationNotPermitted,
-                "min_compat_client \(map.requireMinCompatClient) < reef, which is required for"
+                "min_compat_client \(next.requireMinCompatClient) < reef, which is required for"
                     + " pg-upmap-primary. Try 'ceph osd set-require-min-compat-client reef' before using the new"
                     + " interface")
         }
@@ -35,7 +35,7 @@ struct UpmapPrimaryCommands: OSDMapCommands {
 
     /// Rejects erasure coded pools: an OSD's position identifies its shard, so changing the primary would swap two.
     private func checkIsReplicated(_ pg: PGID) throws {
-        guard map.pools[pg.pool]?.isReplicated ?? false else {
+        guard next.pools[pg.pool]?.isReplicated ?? false else {
             throw CommandError(.invalid, "pg-upmap-primary is only supported for replicated pools")
         }
     }
@@ -46,7 +46,7 @@ struct UpmapPrimaryCommands: OSDMapCommands {
         try checkIsReplicated(pg)
         let osd = try call.requiredOSD()
         try checkExists(osd)
-        let placement = map.placement(of: pg)
+        let placement = next.placement(of: pg)
         guard let position = placement.acting.firstIndex(of: osd) else {
             throw CommandError(.invalid, "osd.\(osd) is not in acting set for pg \(pg)")
         }
@@ -54,13 +54,13 @@ struct UpmapPrimaryCommands: OSDMapCommands {
             throw CommandError(.invalid, "osd.\(osd) is already primary for pg \(pg)")
         }
         // A rule may place the first replica on different devices from the rest, such as faster ones.
-        var (acting, rules) = (placement.acting, UpmapRules(map.crush))
+        var (acting, rules) = (placement.acting, UpmapRules(next.crush))
         acting.swapAt(0, position)
         guard rules.allow(acting, rule: Int(pool.crushRule), size: Int(pool.size)) else {
             throw CommandError(
                 .invalid, "can't change primary for pg \(pg) to osd.\(osd) - illegal pg after the change")
         }
-        pending.setUpmapPrimary(of: pg, to: osd)
+        draft.setUpmapPrimary(of: pg, to: osd)
         return .propose("change primary for pg \(pg) to osd.\(osd)")
     }
 }

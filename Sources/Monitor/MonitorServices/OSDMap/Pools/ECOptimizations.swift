@@ -19,8 +19,6 @@ struct ECOptimizations: OSDMapComponent {
         let hadThem = pool.allowsECOptimizations
         try optimize(&pool, try service.erasureCodes.erasureCode(pool.erasureCodeProfile))
         guard !hadThem else { return }
-        // A draft does not see pending pg_temp entries.
-        try service.drafts.reserveRound()
         reorderTemporaries(of: pool, number)
     }
 
@@ -37,7 +35,7 @@ struct ECOptimizations: OSDMapComponent {
             throw CommandError(
                 .invalid, "allow_ec_optimizations can only be enabled for an erasure coded pool")
         }
-        guard map.requireOSDRelease >= .tentacle else {
+        guard next.requireOSDRelease >= .tentacle else {
             throw CommandError(
                 .invalid,
                 "All OSDs must be upgraded to tentacle or later before setting allow_ec_optimizations")
@@ -58,8 +56,8 @@ struct ECOptimizations: OSDMapComponent {
 
     /// pg_temp entries from before the change are in the order of the shards.
     private func reorderTemporaries(of pool: PGPool, _ number: Int64) {
-        for (pg, osds) in map.pgTemp where pg.pool == number {
-            pending.setPGTemp(of: pg, to: pool.leadersFirst(pool.resized(osds)))
+        for (pg, osds) in next.pgTemp where pg.pool == number {
+            draft.setPGTemp(of: pg, to: pool.leadersFirst(pool.resized(osds)))
         }
     }
 }

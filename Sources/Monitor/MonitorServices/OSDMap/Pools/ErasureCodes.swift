@@ -14,7 +14,7 @@ final class ErasureCodes: OSDMapComponent {
 
     /// The erasure code of a profile.
     func erasureCode(_ profile: String) throws -> ErasureCode {
-        let fields = map.erasureCodeProfiles[profile] ?? [:]
+        let fields = next.erasureCodeProfiles[profile] ?? [:]
         guard fields.contains("plugin") else {
             throw CommandError(
                 .invalid,
@@ -39,7 +39,7 @@ final class ErasureCodes: OSDMapComponent {
     }
 
     private var hasTentacleOSDs: Bool {
-        map.osdXInfos.contains { CephFeatures(rawValue: $0.features).readableRelease >= .tentacle }
+        next.osdXInfos.contains { CephFeatures(rawValue: $0.features).readableRelease >= .tentacle }
     }
 
     /// The profile's `stripe_unit` in bytes; nil if it has none.
@@ -80,7 +80,7 @@ final class ErasureCodes: OSDMapComponent {
 
     func addProfile(_ name: String, _ profile: CephMap<String, String>) {
         environment.log(20, .mon, "erasure code profile set \(name)=\(profile.inBraces)")
-        pending.setProfile(name, profile)
+        draft.setProfile(name, profile)
     }
 
     /// Records the use of a plug-in.

@@ -10,7 +10,7 @@ struct ErasureProfileCommands: OSDMapCommands {
         read("osd erasure-code-profile get") { try $0.getProfile($1) },
         write("osd erasure-code-profile rm") { try $0.removeProfile($1) },
         read("osd erasure-code-profile ls") { handler, call in
-            let names = handler.map.erasureCodeProfiles.keys
+            let names = handler.committed.erasureCodeProfiles.keys
             return call.withNewline(
                 call.reply(plain: names.map { $0 + "\n" }.joined()) {
                     $0.strings("erasure-code-profiles", each: "profile", names)
@@ -20,7 +20,7 @@ struct ErasureProfileCommands: OSDMapCommands {
 
     private func getProfile(_ call: CommandCall) throws -> CommandReply {
         let name = try call.arguments.required("name")
-        guard let profile = map.erasureCodeProfiles[name] else {
+        guard let profile = committed.erasureCodeProfiles[name] else {
             throw CommandError(.noEntry, "unknown erasure code profile '\(name)'")
         }
         return call.withNewline(
@@ -33,7 +33,7 @@ struct ErasureProfileCommands: OSDMapCommands {
         let name = try call.arguments.required("name")
         let isForced = try call.arguments.bool("force")
         let wanted = try parseProfile(try call.arguments.strings("profile"))
-        if let domain = wanted["crush-failure-domain"], map.crush.type(named: domain) == nil {
+        if let domain = wanted["crush-failure-domain"], next.crush.type(named: domain) == nil {
             throw CommandError(
                 .invalid,
                 "erasure-code-profile \(wanted.inBraces) contains an invalid failure-domain \"\(domain)\"")
@@ -45,7 +45,7 @@ struct ErasureProfileCommands: OSDMapCommands {
         let profile = try normalized(wanted, isForced: isForced)
         // Ceph mentions that it loads a plug-in, once for each.
         let status = service.erasureCodes.noteUse(ofPlugin: plugin) ? "load: \(plugin) " : ""
-        if let existing = map.erasureCodeProfiles[name] {
+        if let existing = next.erasureCodeProfiles[name] {
             let existing = try normalized(existing, isForced: isForced)
             if existing == profile { return .reply(status) }
             guard isForced else {
@@ -84,13 +84,13 @@ struct ErasureProfileCommands: OSDMapCommands {
         guard pools.isEmpty else {
             throw CommandError(
                 .busy,
-                "\(pools.map(service.poolName).joined(separator: ", ")) would become unreadable with a different erasure code;"
+                "\(pools.map(next.poolName).joined(separator: ", ")) would become unreadable with a different erasure code;"
                     + " create a new profile for new pools")
         }
     }
 
     private func usersOfProfile(_ name: String) -> [Int64] {
-        map.pools.filter { $0.value.isErasure && $0.value.erasureCodeProfile == name }.keys
+        next.pools.filter { $0.value.isErasure && $0.value.erasureCodeProfile == name }.keys
     }
 
     /// Parses words such as `k=2 m=1`, on top of the default profile unless another plug-in is named.
@@ -143,13 +143,13 @@ struct ErasureProfileCommands: OSDMapCommands {
         guard present.isEmpty else {
             throw CommandError(
                 .busy,
-                present.map { service.poolName($0) + " " }.joined()
+                present.map { next.poolName($0) + " " }.joined()
                     + "pool(s) are using the erasure code profile '\(name)'")
         }
-        guard map.erasureCodeProfiles.contains(name) else {
+        guard next.erasureCodeProfiles.contains(name) else {
             return .reply("erasure-code-profile \(name) does not exist")
         }
-        pending.removeProfile(name)
+        draft.removeProfile(name)
         return .propose("")
     }
 }

@@ -25,11 +25,11 @@ struct PGCountSetter: OSDMapComponent {
             throw CommandError(.busy, "cannot adjust pg_num while initial PGs are being created")
         }
         if count > pool.pgNum {
-            if pool.pgNum != pool.pgNumPending { pool.lastForceOpResendPreNautilus = pending.epoch }
+            if pool.pgNum != pool.pgNumPending { pool.lastForceOpResendPreNautilus = next.epoch }
             pool.pgNum = count
             pool.pgNumPending = count
         } else {
-            guard map.requireOSDRelease >= .nautilus else {
+            guard next.requireOSDRelease >= .nautilus else {
                 throw CommandError(
                     .operationNotPermitted, "nautilus OSDs are required to adjust pg_num_pending")
             }
@@ -44,10 +44,10 @@ struct PGCountSetter: OSDMapComponent {
             }
             pool.pgNumPending = count
             // Clients older than nautilus do not notice that PGs merge.
-            pool.lastForceOpResendPreNautilus = pending.epoch
+            pool.lastForceOpResendPreNautilus = next.epoch
         }
         // Clients older than luminous do not notice that PGs split.
-        pool.lastForceOpResendPreLuminous = pending.epoch
+        pool.lastForceOpResendPreLuminous = next.epoch
         return true
     }
 
@@ -66,7 +66,7 @@ struct PGCountSetter: OSDMapComponent {
                     "splits in cache pools must be followed by scrubs and leave sufficient free space to"
                         + " avoid overfilling.  use --yes-i-really-mean-it to force.")
             }
-        } else if map.requireOSDRelease < .nautilus {
+        } else if next.requireOSDRelease < .nautilus {
             throw CommandError(.operationNotPermitted, "nautilus OSDs are required to decrease pg_num")
         }
         let least = option("pg_num_min", of: pool)
@@ -77,9 +77,9 @@ struct PGCountSetter: OSDMapComponent {
         if let most, value > most {
             throw CommandError(.invalid, "specified pg_num \(value) < pg_num_max \(most)")
         }
-        if map.requireOSDRelease < .nautilus {
-            pool.lastForceOpResendPreNautilus = pending.epoch
-            pool.lastForceOpResendPreLuminous = pending.epoch
+        if next.requireOSDRelease < .nautilus {
+            pool.lastForceOpResendPreNautilus = next.epoch
+            pool.lastForceOpResendPreLuminous = next.epoch
             pool.pgNum = count
             pool.pgNumPending = count
         } else {
@@ -121,7 +121,7 @@ struct PGCountSetter: OSDMapComponent {
         guard value <= Int64(pool.pgNumTarget) else {
             throw CommandError(.invalid, "specified pgp_num \(value) > pg_num \(pool.pgNumTarget)")
         }
-        if map.requireOSDRelease < .nautilus {
+        if next.requireOSDRelease < .nautilus {
             pool.pgpNum = UInt32(value)
         } else {
             pool.pgpNumTarget = UInt32(value)

@@ -25,24 +25,18 @@ struct PoolApplicationCommands: OSDMapCommands {
     private func changeApplications(
         _ call: CommandCall, _ body: (inout ApplicationChange) throws -> Void
     ) throws -> RequestOutcome {
-        let (number, pool, name) = try pool(call)
+        let (number, pool, name) = try pool(call, in: next)
         let key = try call.arguments.string("key") ?? ""
         if key == "all" { throw CommandError(.invalid, "key cannot be 'all'") }
         if try call.arguments.string("value") == "all" {
             throw CommandError(.invalid, "value cannot be 'all'")
         }
         let app = try call.arguments.string("app") ?? ""
-        // If the committed map has the change already, reply immediately.
-        var committed = ApplicationChange(pool: pool, poolName: name, app: app, key: key)
-        try body(&committed)
-        guard committed.changes else { return .reply(committed.status) }
-        var change = ApplicationChange(
-            pool: pool, poolName: name, app: app, key: key)
+        var change = ApplicationChange(pool: pool, poolName: name, app: app, key: key)
         try body(&change)
-        if change.changes {
-            change.pool.lastChange = pending.epoch
-            pending.setSettings(of: number, to: change.pool)
-        }
+        guard change.changes else { return .reply(change.status) }
+        change.pool.lastChange = next.epoch
+        draft.setSettings(of: number, to: change.pool)
         return .propose(change.status)
     }
 }

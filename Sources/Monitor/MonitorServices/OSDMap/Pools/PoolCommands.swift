@@ -27,7 +27,7 @@ struct PoolCommands: OSDMapCommands {
         var wanted = NewPool(name: name)
         let given = try arguments.string("pool_type") ?? ""
         let type = given.isEmpty ? context.options.string(.osd_pool_default_type) : given
-        if let number = map.pool(named: wanted.name), let existing = map.pools[number] {
+        if let number = next.pool(named: wanted.name), let existing = next.pools[number] {
             guard type == existing.typeName else {
                 throw CommandError(.invalid, "pool '\(wanted.name)' cannot change to type \(type)")
             }
@@ -73,7 +73,7 @@ struct PoolCommands: OSDMapCommands {
         var isImplicit = false
         if wanted.isErasure {
             if wanted.profile.isEmpty { wanted.profile = "default" }
-            if wanted.profile == "default", map.erasureCodeProfiles["default"] == nil {
+            if wanted.profile == "default", next.erasureCodeProfiles["default"] == nil {
                 service.erasureCodes.addProfile("default", try service.erasureCodes.defaultProfile)
                 throw Retry.whenCommitted
             }
@@ -101,16 +101,16 @@ struct PoolCommands: OSDMapCommands {
     /// FileStore needs the expected number of objects.
     private func checkFileStore(_ wanted: NewPool, isSure: Bool) throws {
         let threshold = context.options.int(.filestore_merge_threshold)
-        let map = map
+        let next = next
         let hasFileStore = try service.metadataStore.fields(["osd_objectstore"]).contains {
-            map.exists($0.key) && $0.value["osd_objectstore"] == "filestore"
+            next.exists($0.key) && $0.value["osd_objectstore"] == "filestore"
         }
         guard hasFileStore else { return }
         if wanted.expectedObjects > 0, threshold > 0 {
             throw CommandError(
                 .invalid, "'expected_num_objects' requires 'filestore_merge_threshold < 0'")
         }
-        let osds = Int64(map.osdCount)
+        let osds = Int64(next.osdCount)
         if wanted.expectedObjects == 0, threshold < 0, !isSure, osds > 0,
             wanted.pgNum >= 1024 || wanted.pgNum / osds >= 100
         {
@@ -126,19 +126,19 @@ struct PoolCommands: OSDMapCommands {
         let source = try call.arguments.required("srcpool")
         let target = try call.arguments.required("destpool")
         if try isReserved(target, call) { return Self.reservedName }
-        let targetExists = map.pool(named: target) != nil
-        guard let number = map.pool(named: source) else {
+        let targetExists = next.pool(named: target) != nil
+        guard let number = next.pool(named: source) else {
             guard targetExists else { throw CommandError(.noEntry, "unrecognized pool '\(source)'") }
             return .reply(
                 "pool '\(source)' does not exist; pool '\(target)' does -- assuming successful rename")
         }
         guard !targetExists else { throw CommandError(.exists, "pool '\(target)' already exists") }
-        pending.setName(of: number, to: target)
+        draft.setName(of: number, to: target)
         return .propose("pool '\(source)' renamed to '\(target)'")
     }
 
     private func setQuota(_ call: CommandCall) throws -> RequestOutcome {
-        let (number, _, name) = try pool(call)
+        let (number, _, name) = try pool(call, in: next)
         let field = try call.arguments.required("field")
         let text = CephNumberText.withShortUnit(try call.arguments.required("val"), at: call.release)
         guard field == "max_objects" || field == "max_bytes" else {
@@ -153,7 +153,7 @@ struct PoolCommands: OSDMapCommands {
         } catch {
             throw CommandError(.invalid, "error parsing value '\(text)': \(error)")
         }
-        service.withPendingPool(number) { pool in
+        withPool(number) { pool in
             if field == "max_bytes" { pool.quotaMaxBytes = value } else { pool.quotaMaxObjects = value }
         }
         return .propose("set-quota \(field) = \(Int64(bitPattern: value)) for pool \(name)")
@@ -161,7 +161,7 @@ struct PoolCommands: OSDMapCommands {
 
     private func deletePool(_ call: CommandCall) throws -> RequestOutcome {
         let name = try call.arguments.required("pool")
-        guard let number = map.pool(named: name) else { return .reply("pool '\(name)' does not exist") }
+        guard let number = next.pool(named: name) else { return .reply("pool '\(name)' does not exist") }
         let isSure = try call.arguments.bool("yes_i_really_really_mean_it")
         let isNotFaking = try call.arguments.bool("yes_i_really_really_mean_it_not_faking")
         guard try call.arguments.string("pool2") == name, isSure || isNotFaking else {

@@ -70,7 +70,7 @@ struct PoolCreation: OSDMapComponent {
         if isCrimson { pool.flags.formUnion([.crimson, .noPGChange]) }
         ECOptimizations(service: service).optimizeByDefault(&pool, code)
         setStretch(&pool)
-        return pending.addPool(pool, named: wanted.name, to: map)
+        return draft.addPool(pool, named: wanted.name, to: next)
     }
 
     /// Checks the restrictions on crimson pools, whose OSDs cannot split or merge PGs.
@@ -86,7 +86,7 @@ struct PoolCreation: OSDMapComponent {
                 "crimson-osd does not support changing pg_num or pgp_num, pg_autoscale_mode must be set to 'off'"
             )
         }
-        guard map.allowCrimson else {
+        guard next.allowCrimson else {
             throw refusal("set-allow-crimson must be set to create a pool with the crimson flag")
         }
     }
@@ -131,11 +131,11 @@ struct PoolCreation: OSDMapComponent {
         guard context.release < .quincy else {
             return try checkPGNumByRule(pool, pgNum, size: size, rule: rule)
         }
-        let osds = UInt64(max(map.inOSDCount, 3))
+        let osds = UInt64(max(next.inOSDCount, 3))
         let limit = settings.maxPGPerOSD.multipliedReportingOverflow(by: osds).partialValue
         let own = UInt64(pgNum) * UInt64(size)
         var projected = pool == nil ? own : 0
-        for (number, other) in map.pools {
+        for (number, other) in next.pools {
             projected &+= number == pool ? own : UInt64(other.pgNumTarget) * UInt64(other.size)
         }
         guard projected > limit else { return }
@@ -147,14 +147,14 @@ struct PoolCreation: OSDMapComponent {
     }
 
     private func checkPGNumByRule(_ pool: Int64?, _ pgNum: UInt32, size: UInt8, rule: UInt8) throws {
-        let crush = try service.pendingCrush()
+        let crush = next.crush
         let devices = crush.rule(Int(rule))?.takenItems.reduce(into: Set<Int32>()) { all, root in
             all.formUnion(root >= 0 ? [root] : Array(crush.devices(below: root)))
         }
         let osds = UInt64(max(devices?.count ?? 0, 3))
         let own = UInt64(pgNum) * UInt64(size)
         var projected = pool == nil ? own : 0
-        for (number, other) in map.pools where other.crushRule == rule {
+        for (number, other) in next.pools where other.crushRule == rule {
             projected &+= number == pool ? own : UInt64(other.pgNumTarget) * UInt64(other.size)
         }
         guard projected / osds > settings.maxPGPerOSD else { return }
@@ -168,7 +168,7 @@ struct PoolCreation: OSDMapComponent {
 
     private func sizes(of wanted: NewPool, _ code: ErasureCode?) throws -> (size: UInt8, minSize: UInt8) {
         if let code {
-            if map.stretchModeEnabled {
+            if next.stretchModeEnabled {
                 throw CommandError(
                     .invalid, "prepare_pool_size: we are in stretch mode; cannot create EC pools!")
             }
@@ -178,7 +178,7 @@ struct PoolCreation: OSDMapComponent {
             return (size, UInt8(clamping: code.dataChunks + min(1, code.codingChunks - 1)))
         }
         var size = UInt8(truncatingIfNeeded: wanted.size)
-        if map.stretchModeEnabled {
+        if next.stretchModeEnabled {
             let stretched = UInt8(clamping: settings.stretchPoolSize)
             if size == 0 { size = stretched }
             guard size == stretched else {
@@ -202,7 +202,7 @@ struct PoolCreation: OSDMapComponent {
 
     private func setOptions(_ pool: inout PGPool, _ wanted: NewPool) {
         func set(_ name: String, _ value: PoolOptions.Value, if wanted: Bool) {
-            guard wanted, map.requireOSDRelease >= .nautilus, let key = PoolOptions.Key(name: name) else {
+            guard wanted, next.requireOSDRelease >= .nautilus, let key = PoolOptions.Key(name: name) else {
                 return
             }
             pool.options[key] = value
@@ -221,7 +221,7 @@ struct PoolCreation: OSDMapComponent {
     private func setDefaults(_ pool: inout PGPool) throws {
         pool.createTime = environment.now
         pool.objectHash = PGPool.ObjectHash.rjenkins.rawValue
-        pool.lastChange = pending.epoch
+        pool.lastChange = next.epoch
         pool.useGMTHitSet = context.options.bool(.osd_pool_use_gmt_hitset)
         func micro(_ name: FloatOption) throws -> UInt32 {
             let ratio = context.options.float(name)
@@ -240,14 +240,14 @@ struct PoolCreation: OSDMapComponent {
     }
 
     private func setStretch(_ pool: inout PGPool) {
-        guard map.stretchModeEnabled else { return }
-        pool.peeringCrushBucketCount = map.stretchBucketCount
-        pool.peeringCrushBucketTarget = map.stretchBucketCount
-        pool.peeringCrushBucketBarrier = UInt32(bitPattern: map.stretchModeBucket)
+        guard next.stretchModeEnabled else { return }
+        pool.peeringCrushBucketCount = next.stretchBucketCount
+        pool.peeringCrushBucketTarget = next.stretchBucketCount
+        pool.peeringCrushBucketBarrier = UInt32(bitPattern: next.stretchModeBucket)
         pool.peeringCrushMandatoryMember = PGPool.noItem
-        guard map.degradedStretchMode != 0 else { return }
-        pool.peeringCrushBucketCount = map.degradedStretchMode
-        pool.peeringCrushBucketTarget = map.degradedStretchMode
+        guard next.degradedStretchMode != 0 else { return }
+        pool.peeringCrushBucketCount = next.degradedStretchMode
+        pool.peeringCrushBucketTarget = next.degradedStretchMode
         // Only half of the sites are up.
         pool.minSize /= 2
         pool.size /= 2

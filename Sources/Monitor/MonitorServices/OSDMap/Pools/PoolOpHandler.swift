@@ -2,6 +2,7 @@ import CephCluster
 import CephCommands
 import CephEncoding
 import CephMessages
+import CephPlacement
 import NIOCore
 
 /// Handles the pool and snapshot requests of librados clients and MDS daemons.
@@ -14,7 +15,7 @@ struct PoolOpHandler: OSDMapComponent {
     ) {
         var result = MPoolOpReply(
             fsid: message.fsid, replyCode: UInt32(bitPattern: -(error?.rawValue ?? 0)),
-            epoch: epoch ?? map.epoch, response: response)
+            epoch: epoch ?? committed.epoch, response: response)
         result.paxos.version = service.lastCommitted
         context.reply(to: request, result)
     }
@@ -22,7 +23,7 @@ struct PoolOpHandler: OSDMapComponent {
     private func mayRun(_ operation: MPoolOp.Op, _ message: MPoolOp, _ session: Session) -> Bool {
         switch operation {
         case .createUnmanagedSnap, .deleteUnmanagedSnap:
-            maySnapshot(map.poolNames[Int64(message.pool)], session)
+            maySnapshot(committed.poolNames[Int64(message.pool)], session)
         default: session.isCapable("osd", .write)
         }
     }
@@ -54,7 +55,7 @@ struct PoolOpHandler: OSDMapComponent {
             reply(message, request, .invalid)
             return true
         }
-        guard let result = try settled(operation, message) else { return false }
+        guard let result = try settled(operation, message, in: committed) else { return false }
         reply(message, request, result.error)
         return true
     }
@@ -62,7 +63,7 @@ struct PoolOpHandler: OSDMapComponent {
     private struct Settled { var error: ErrorNumber? }
 
     /// The reply to a request that is fulfilled already, or impossible.
-    private func settled(_ operation: MPoolOp.Op, _ message: MPoolOp) throws -> Settled? {
+    private func settled(_ operation: MPoolOp.Op, _ message: MPoolOp, in map: OSDMap) throws -> Settled? {
         guard operation != .create else {
             return map.pool(named: message.name).map { _ in Settled(error: nil) }
         }
@@ -82,7 +83,8 @@ struct PoolOpHandler: OSDMapComponent {
         case .deleteUnmanagedSnap:
             if pool.isPoolSnapsMode { return Settled(error: .invalid) }
             if !pool.isUnmanagedSnapsMode { return Settled(error: .notSupported) }
-            return try service.snapshots.isRemovedSnapshot(number, message.snapID) ? Settled(error: nil) : nil
+            return try service.snapshots.isRemovedSnapshot(number, message.snapID, in: map)
+                ? Settled(error: nil) : nil
         case .authUIDChange: return Settled(error: .notSupported)
         case .create, .delete: return nil
         }
@@ -90,37 +92,42 @@ struct PoolOpHandler: OSDMapComponent {
 
     func prepare(_ message: MPoolOp, _ request: Request) throws -> RequestOutcome {
         guard let operation = MPoolOp.Op(rawValue: message.op) else { return .replied }
-        let (number, epoch) = (Int64(message.pool), pending.epoch)
+        let epoch = next.epoch
         // The pending changes may have settled the request.
-        if let result = try settled(operation, message) {
+        if let result = try settled(operation, message, in: next) {
             return .changed { [self] in reply(message, request, result.error, epoch: epoch) }
         }
-        var error: ErrorNumber?
-        var response: ByteBuffer?
         do {
-            switch operation {
-            case .create:
-                var wanted = NewPool(name: message.name)
-                wanted.rule = UInt8(exactly: message.crushRule)
-                try service.poolCreation.addPool(wanted)
-            case .delete: try PoolRemoval(service: service).removePool(number, withoutFaking: false)
-            case .createSnap: error = makeSnapshot(message.name, number)
-            case .deleteSnap: error = removeSnapshot(message.name, number)
-            case .createUnmanagedSnap: (error, response) = makeUnmanagedSnapshot(number)
-            case .deleteUnmanagedSnap:
-                error = removeUnmanagedSnapshot(message.snapID, number)
-            case .authUIDChange: error = .notSupported
-            }
+            // The reply is no `CommandReply`, so the handler itself must learn whether the draft is kept.
+            let (error, response) = try service.drafts.apply { try run(operation, message) }
+            return .changed { [self] in reply(message, request, error, epoch: epoch, response) }
         } catch let failure as CommandError {
-            error = ErrorNumber(rawValue: -failure.code) ?? .invalid
+            let error = ErrorNumber(rawValue: -failure.code) ?? .invalid
+            return .changed { [self] in reply(message, request, error, epoch: epoch) }
         }
-        return .changed { [self] in reply(message, request, error, epoch: epoch, response) }
+    }
+
+    private func run(_ operation: MPoolOp.Op, _ message: MPoolOp) throws -> (ErrorNumber?, ByteBuffer?) {
+        let number = Int64(message.pool)
+        switch operation {
+        case .create:
+            var wanted = NewPool(name: message.name)
+            wanted.rule = UInt8(exactly: message.crushRule)
+            try service.poolCreation.addPool(wanted)
+        case .delete: try PoolRemoval(service: service).removePool(number, withoutFaking: false)
+        case .createSnap: return (makeSnapshot(message.name, number), nil)
+        case .deleteSnap: return (removeSnapshot(message.name, number), nil)
+        case .createUnmanagedSnap: return makeUnmanagedSnapshot(number)
+        case .deleteUnmanagedSnap: return (removeUnmanagedSnapshot(message.snapID, number), nil)
+        case .authUIDChange: return (.notSupported, nil)
+        }
+        return (nil, nil)
     }
 
     private func makeSnapshot(_ name: String, _ number: Int64) -> ErrorNumber? {
         if service.dependencies.isUsedByFileSystem(number) { return .notSupported }
-        let (stamp, epoch) = (environment.now, pending.epoch)
-        service.withPendingPool(number) {
+        let (stamp, epoch) = (environment.now, next.epoch)
+        withPool(number) {
             $0.addSnapshot(name, stamp: stamp)
             $0.snapEpoch = epoch
         }
@@ -128,23 +135,23 @@ struct PoolOpHandler: OSDMapComponent {
     }
 
     private func removeSnapshot(_ name: String, _ number: Int64) -> ErrorNumber? {
-        guard let snap = map.pools[number]?.snapshot(named: name) else { return nil }
-        let (epoch, consumesID) = (pending.epoch, service.snapshots.removalConsumesID)
-        service.withPendingPool(number) {
+        guard let snap = next.pools[number]?.snapshot(named: name) else { return nil }
+        let (epoch, consumesID) = (next.epoch, service.snapshots.removalConsumesID)
+        withPool(number) {
             $0.removeSnapshot(snap, takesNumber: consumesID)
             $0.snapEpoch = epoch
         }
-        pending.removeSnapshot(snap, of: number)
+        draft.removeSnapshot(snap, of: number)
         return nil
     }
 
-    private var hasLegacySnaps: Bool { map.requireOSDRelease < .octopus }
+    private var hasLegacySnaps: Bool { next.requireOSDRelease < .octopus }
 
     private func makeUnmanagedSnapshot(_ number: Int64) -> (ErrorNumber?, ByteBuffer?) {
         if service.dependencies.isUsedByFileSystem(number) { return (.notSupported, nil) }
         var snap: UInt64 = 0
-        let (epoch, isLegacy) = (pending.epoch, hasLegacySnaps)
-        service.withPendingPool(number) {
+        let (epoch, isLegacy) = (next.epoch, hasLegacySnaps)
+        withPool(number) {
             snap = $0.addUnmanagedSnapshot(isLegacy: isLegacy)
             $0.snapEpoch = epoch
         }
@@ -152,17 +159,17 @@ struct PoolOpHandler: OSDMapComponent {
     }
 
     private func removeUnmanagedSnapshot(_ snap: UInt64, _ number: Int64) -> ErrorNumber? {
-        guard let pool = map.pools[number], snap <= pool.snapSeq else { return .noEntry }
-        let (epoch, isLegacy) = (pending.epoch, hasLegacySnaps)
+        guard let pool = next.pools[number], snap <= pool.snapSeq else { return .noEntry }
+        let (epoch, isLegacy) = (next.epoch, hasLegacySnaps)
         let consumesID = service.snapshots.removalConsumesID
-        service.withPendingPool(number) {
+        withPool(number) {
             $0.removeUnmanagedSnapshot(snap, isLegacy: isLegacy, takesNumber: consumesID)
             $0.snapEpoch = epoch
         }
-        pending.removeSnapshot(snap, of: number)
+        draft.removeSnapshot(snap, of: number)
         // The id that this operation consumed is not a snapshot. Recording it as purged leaves no gap.
-        if consumesID, let sequence = pending.newPools[number]?.snapSeq {
-            service.drafts.ifKept { service.snapshots.noteUnused(sequence, in: number) }
+        if consumesID, let sequence = draft.incremental.newPools[number]?.snapSeq {
+            ifKept { service.snapshots.noteUnused(sequence, in: number) }
         }
         return nil
     }
@@ -176,9 +183,11 @@ struct PoolOpHandler: OSDMapComponent {
             needs: [.read, .write], peer: session.socketAddress)
         guard isAllowed else { return true }
         for (number, snaps) in message.snaps {
-            guard let pool = map.pools[Int64(number)] else { continue }
+            guard let pool = committed.pools[Int64(number)] else { continue }
             for snap in snaps
-            where try snap > pool.snapSeq || !service.snapshots.isRemovedSnapshot(Int64(number), snap) {
+            where try snap > pool.snapSeq
+                || !service.snapshots.isRemovedSnapshot(Int64(number), snap, in: committed)
+            {
                 return false
             }
         }
@@ -192,23 +201,22 @@ struct PoolOpHandler: OSDMapComponent {
     }
 
     func prepare(_ message: MRemoveSnaps, _ request: Request) throws -> RequestOutcome {
-        let (epoch, isLegacy) = (pending.epoch, hasLegacySnaps)
+        let (epoch, isLegacy) = (next.epoch, hasLegacySnaps)
         for (pool, snaps) in message.snaps {
             let number = Int64(pool)
-            guard map.pools.contains(number) else { continue }
+            guard next.pools.contains(number) else { continue }
             for snap in snaps {
                 let isKnown =
-                    try service.snapshots.isRemovedSnapshot(number, snap)
-                    || service.snapshots.isPendingRemovedSnapshot(number, snap)
+                    try service.snapshots.isRemovedSnapshot(number, snap, in: next)
                     || pending.newPools[number]?.removedSnaps.contains(snap) ?? false
                 if isKnown { continue }
-                service.withPendingPool(number) {
+                withPool(number) {
                     if isLegacy { $0.removedSnaps.insert(snap) }
                     $0.flags.insert(.selfManagedSnaps)
                     $0.snapSeq = max($0.snapSeq, snap)
                     $0.snapEpoch = epoch
                 }
-                pending.removeSnapshot(snap, of: number)
+                draft.removeSnapshot(snap, of: number)
             }
         }
         return .changed { [self] in acknowledge(message, request) }

@@ -146,7 +146,7 @@ struct PoolOptionSetter: OSDMapComponent {
             _ = try change.int("int value")
         case "target_size_bytes":
             _ = try change.int("unit value")
-            guard map.requireOSDRelease >= .nautilus else {
+            guard next.requireOSDRelease >= .nautilus else {
                 throw CommandError(
                     .invalid,
                     "must set require_osd_release to nautilus or later before setting target_size_bytes")
@@ -199,7 +199,7 @@ struct PoolOptionSetter: OSDMapComponent {
             throw CommandError(
                 .notSupported, "pool '\(name)' is an ec pool, which cannot be a base tier")
         }
-        guard let number = map.pool(named: change.text) else {
+        guard let number = next.pool(named: change.text) else {
             throw CommandError(.noEntry, "unrecognized pool '\(change.text)'")
         }
         return number

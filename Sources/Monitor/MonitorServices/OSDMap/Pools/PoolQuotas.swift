@@ -8,31 +8,31 @@ struct PoolQuotas: OSDMapComponent {
     /// Sets or clears the flags of pools that are full by their quotas (`update_pools_status`).
     func updateQuotaFlags() -> Bool {
         var changed = false
-        for (number, pool) in map.pools {
+        for (number, pool) in next.pools {
             guard let sum = service.poolSum(number) else { continue }
             let bytes = UInt64(clamping: sum.numBytes)
             let objects = UInt64(clamping: sum.numObjects)
             let isOutOfBytes = pool.quotaMaxBytes > 0 && bytes >= pool.quotaMaxBytes
             let isOutOfObjects = pool.quotaMaxObjects > 0 && objects >= pool.quotaMaxObjects
-            let name = service.poolName(number)
+            let name = next.poolName(number)
             if pool.flags.contains(.fullQuota) {
                 guard !isOutOfBytes, !isOutOfObjects else { continue }
-                context.clusterLog(
+                logIfKept(
                     .info, "pool '\(name)' no longer out of quota; removing NO_QUOTA flag")
-                service.withPendingPool(number) { $0.flags.subtract([.fullQuota, .full]) }
+                withPool(number) { $0.flags.subtract([.fullQuota, .full]) }
             } else {
                 guard isOutOfBytes || isOutOfObjects else { continue }
                 if isOutOfBytes {
                     let limit = CephUnits.bytes(pool.quotaMaxBytes)
-                    context.clusterLog(
+                    logIfKept(
                         .warn, "pool '\(name)' is full (reached quota's max_bytes: \(limit))")
                 }
                 if isOutOfObjects {
-                    context.clusterLog(
+                    logIfKept(
                         .warn,
                         "pool '\(name)' is full (reached quota's max_objects: \(pool.quotaMaxObjects))")
                 }
-                service.withPendingPool(number) {
+                withPool(number) {
                     $0.flags.formUnion([.fullQuota, .full])
                     $0.flags.subtract([.nearFull, .backfillFull])
                 }

@@ -10,7 +10,7 @@ struct PoolReadCommands: OSDMapCommands {
 
     static let commands: [Command] = [
         read("osd lspools") { handler, call in
-            let names = handler.map.pools.keys.map { ($0, handler.map.poolNames[$0] ?? "") }
+            let names = handler.committed.pools.keys.map { ($0, handler.committed.poolNames[$0] ?? "") }
             return call.reply(plain: names.map { "\($0.0) \($0.1)" }.joined(separator: "\n")) { formatter in
                 formatter.array("pools") { list in
                     for (number, name) in names {
@@ -29,9 +29,9 @@ struct PoolReadCommands: OSDMapCommands {
     ]
 
     private func listPools(_ call: CommandCall) throws -> ReplyCache.Writer {
-        let (map, form) = (map, call.form)
+        let (committed, form) = (committed, call.form)
         guard try call.arguments.string("detail") == "detail" else {
-            let names = map.pools.keys.map(service.poolName)
+            let names = committed.pools.keys.map(committed.poolName)
             return {
                 form.reply(plain: names.map { $0 + "\n" }.joined()) {
                     $0.strings("pools", each: "pool_name", names)
@@ -39,14 +39,14 @@ struct PoolReadCommands: OSDMapCommands {
             }
         }
         return {
-            form.reply(plain: map.printedPools(at: form.level).map { $0 + "\n" }.joined() + "\n") {
-                map.dumpPools(to: &$0, numberedAs: "pool_id")
+            form.reply(plain: committed.printedPools(at: form.level).map { $0 + "\n" }.joined() + "\n") {
+                committed.dumpPools(to: &$0, numberedAs: "pool_id")
             }
         }
     }
 
     private func getVariable(_ call: CommandCall) throws -> CommandReply {
-        let (number, pool, name) = try pool(call)
+        let (number, pool, name) = try pool(call, in: committed)
         let wanted = try call.arguments.required("var")
         let known = PoolVariable.all.filter {
             $0.since <= call.release && call.release <= $0.until ?? call.release
@@ -61,29 +61,29 @@ struct PoolReadCommands: OSDMapCommands {
                 throw CommandError(
                     .accessDenied, "pool '\(name)' is not a \(kind) pool: variable not applicable")
             }
-            if variable.isOption, variable.text(pool, map) == nil {
+            if variable.isOption, variable.text(pool, committed) == nil {
                 throw CommandError(.noEntry, "option '\(wanted)' is not set on pool '\(name)'")
             }
-            if wanted == "hit_set_fpp", variable.text(pool, map) == nil {
+            if wanted == "hit_set_fpp", variable.text(pool, committed) == nil {
                 throw CommandError(
                     .invalid, "hit set is not of type Bloom; invalid to get a false positive rate!")
             }
             chosen = [variable]
         }
         let lines = chosen.compactMap { variable in
-            variable.text(pool, map).map { "\(variable.name): \($0)\n" }
+            variable.text(pool, committed).map { "\(variable.name): \($0)\n" }
         }
         return call.reply(plain: lines.joined()) { formatter in
             formatter.object("pool") { fields in
                 fields.string("pool", name)
                 fields.int("pool_id", number)
-                for variable in chosen { variable.dump(pool, map, to: &fields) }
+                for variable in chosen { variable.dump(pool, committed, to: &fields) }
             }
         }
     }
 
     private func getQuota(_ call: CommandCall) throws -> CommandReply {
-        let (number, pool, name) = try pool(call)
+        let (number, pool, name) = try pool(call, in: committed)
         guard let sum = service.poolSum(number) else {
             throw CommandError(.noEntry, "no stats for pool '\(name)'")
         }
@@ -126,13 +126,13 @@ struct PoolReadCommands: OSDMapCommands {
         guard let name = try call.arguments.string("pool"), !name.isEmpty else {
             return call.formatted(.jsonPretty) { formatter in
                 formatter.object("pools") { section in
-                    for (number, pool) in map.pools {
-                        dump(pool, named: service.poolName(number), to: &section)
+                    for (number, pool) in committed.pools {
+                        dump(pool, named: committed.poolName(number), to: &section)
                     }
                 }
             }
         }
-        let pool = try pool(call).pool
+        let pool = try pool(call, in: committed).pool
         guard let app = try call.arguments.string("app"), !app.isEmpty else {
             return call.formatted(.jsonPretty) { dump(pool, named: name, to: &$0) }
         }

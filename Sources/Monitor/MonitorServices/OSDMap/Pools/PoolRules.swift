@@ -9,21 +9,21 @@ struct PoolRules: OSDMapComponent {
     /// The id of a new pool's CRUSH rule. A missing rule for an erasure code is created.
     func rule(for wanted: NewPool) throws -> UInt8 {
         if let number = wanted.rule {
-            guard map.crush.rules.contains(where: { $0.map { $0.ruleset == number } ?? false }) else {
+            guard next.crush.rules.contains(where: { $0.map { $0.ruleset == number } ?? false }) else {
                 throw CommandError(.noEntry, "CRUSH rule \(number) not found")
             }
             return number
         }
         if wanted.isErasure { return try erasureRule(named: wanted.ruleName, profile: wanted.profile) }
         guard wanted.ruleName.isEmpty else { return try rule(named: wanted.ruleName) }
-        return map.stretchModeEnabled ? try stretchRule() : try defaultReplicatedRule()
+        return next.stretchModeEnabled ? try stretchRule() : try defaultReplicatedRule()
     }
 
     /// The rule that places copies at both sites. No record names it, so it is the one that most stretch pools have
     /// (`get_replicated_stretch_crush_rule`).
     private func stretchRule() throws -> UInt8 {
         var users: CephMap<UInt8, Int> = [:]
-        for pool in map.pools.values where pool.isReplicated && pool.isStretchPool {
+        for pool in next.pools.values where pool.isReplicated && pool.isStretchPool {
             users[pool.crushRule, default: 0] += 1
         }
         let most = users.values.max()
@@ -38,13 +38,13 @@ struct PoolRules: OSDMapComponent {
 
     /// The number of a rule (`get_crush_rule`).
     func rule(named name: String) throws -> UInt8 {
-        if let number = map.crush.rule(named: name) { return UInt8(truncatingIfNeeded: number) }
+        if let number = next.crush.rule(named: name) { return UInt8(truncatingIfNeeded: number) }
         throw CommandError(.noEntry, "specified rule \(name) doesn't exist")
     }
 
     func defaultReplicatedRule() throws -> UInt8 {
         let wanted: Int64 = context.options.int(.osd_pool_default_crush_rule)
-        let crush = map.crush
+        let crush = next.crush
         let number =
             wanted >= 0
             ? crush.rules.firstIndex { $0.map { Int64($0.ruleset) == wanted } ?? false }
@@ -54,7 +54,9 @@ struct PoolRules: OSDMapComponent {
     }
 
     private func erasureRule(named name: String, profile: String) throws -> UInt8 {
-        if let number = map.crush.rule(named: name), let rule = map.crush.rule(number) { return rule.ruleset }
+        if let number = next.crush.rule(named: name), let rule = next.crush.rule(number) {
+            return rule.ruleset
+        }
         _ = try makeErasureRule(named: name, profile: profile)
         throw Retry.whenCommitted
     }
@@ -63,7 +65,7 @@ struct PoolRules: OSDMapComponent {
     /// - Returns: its number.
     func makeErasureRule(named name: String, profile: String) throws -> Int {
         let code = try service.erasureCodes.erasureCode(profile)
-        var crush = try service.pendingCrush()
+        var crush = next.crush
         let number: Int
         do {
             number = try crush.addErasureRule(named: name, for: code)
@@ -71,13 +73,13 @@ struct PoolRules: OSDMapComponent {
             throw CommandError(error)
         }
         if context.release >= .squid { try service.crushValidator.checkFeatures(of: crush) }
-        service.setPendingCrush(crush)
+        draft.setCrush(crush)
         return number
     }
 
     /// Checks that a rule is for pools of this kind and size (`check_crush_rule`), and that it terminates.
     func checkRule(_ number: UInt8, isErasure: Bool, size: UInt8) throws {
-        let found = map.crush.rules.lazy.compactMap(\.self).first {
+        let found = next.crush.rules.lazy.compactMap(\.self).first {
             $0.ruleset == number && $0.suits(erasure: isErasure)
         }
         guard let rule = found else {

@@ -13,7 +13,7 @@ struct PoolSetCommand: OSDMapCommands {
     private var options: PoolOptionSetter { PoolOptionSetter(service: service) }
 
     private func setPoolVariable(_ call: CommandCall) throws -> RequestOutcome {
-        let (number, current, name) = try pool(call)
+        let (number, current, name) = try pool(call, in: next)
         let change = PoolChange(
             try call.arguments.required("var"), try call.arguments.required("val"),
             isSure: try call.isSure(), at: call.release)
@@ -25,8 +25,8 @@ struct PoolSetCommand: OSDMapCommands {
             throw CommandError.plain(.accessDenied)
         }
         guard try set(change, of: &pool, number, named: name) else { return .reply("") }
-        pool.lastChange = pending.epoch
-        pending.setSettings(of: number, to: pool)
+        pool.lastChange = next.epoch
+        draft.setSettings(of: number, to: pool)
         return .propose(
             change.isUnset
                 ? "unset pool \(number) \(change.variable)"
@@ -143,7 +143,7 @@ struct PoolSetCommand: OSDMapCommands {
     }
 
     private func setRule(_ change: PoolChange, of pool: inout PGPool) throws {
-        guard let rule = map.crush.rule(named: change.text) else {
+        guard let rule = next.crush.rule(named: change.text) else {
             throw CommandError(.noEntry, "crush rule \(change.text) does not exist")
         }
         let number = UInt8(truncatingIfNeeded: rule)
@@ -155,7 +155,7 @@ struct PoolSetCommand: OSDMapCommands {
         guard let mode = PGPool.AutoscaleMode(named: change.text) else {
             throw CommandError(.invalid, "specified invalid mode \(change.text)")
         }
-        guard map.requireOSDRelease >= .nautilus else {
+        guard next.requireOSDRelease >= .nautilus else {
             throw CommandError(
                 .invalid,
                 "must set require_osd_release to nautilus or later before setting pg_autoscale_mode")
@@ -182,7 +182,7 @@ struct PoolSetCommand: OSDMapCommands {
 
     /// An OSD of the pool without BlueStore. Only a few PGs are checked, because other OSDs could join later anyway.
     private func osdWithoutBlueStore(of pool: PGPool, _ number: Int64) throws -> String? {
-        let mapper = PGMapper(map)
+        let mapper = PGMapper(next)
         for seed in 0..<min(8, pool.pgNum) {
             for osd in mapper.placement(of: PGID(pool: number, seed: seed)).up {
                 guard let kind = try service.metadataStore.metadata(of: osd)?["osd_objectstore"],

@@ -11,21 +11,20 @@ final class RecoveryPriorityUpgrade: OSDMapComponent {
     init(service: OSDMapService) { self.service = service }
 
     /// Brings the priorities of an old cluster into that range, in proportion (`convert_pool_priorities`).
-    func convertRecoveryPriorities() {
+    /// - Returns: whether a pool changes.
+    func convertRecoveryPriorities() -> Bool {
         // Convert only once: values set later are deliberate.
-        guard !hasConvertedPriorities, context.quorum.isLeader, service.isWriteable,
-            let key = PoolOptions.Key(name: "recovery_priority")
-        else {
-            return
+        guard !hasConvertedPriorities, let key = PoolOptions.Key(name: "recovery_priority") else {
+            return false
         }
-        hasConvertedPriorities = true
-        let priorities: [(pool: Int64, value: Int64)] = map.pools.compactMap { number, pool in
+        ifKept { [self] in hasConvertedPriorities = true }
+        let priorities: [(pool: Int64, value: Int64)] = next.pools.compactMap { number, pool in
             guard case .int(let value)? = pool.options[key] else { return nil }
             return (number, value)
         }
         let most = priorities.map(\.value).max() ?? 0
         let least = priorities.map(\.value).min() ?? 0
-        let epoch = pending.epoch
+        let epoch = next.epoch
         for (number, value) in priorities {
             let converted: Int64
             switch value {
@@ -34,11 +33,11 @@ final class RecoveryPriorityUpgrade: OSDMapComponent {
             default: continue
             }
             environment.log(10, .mon, "pool \(number): recovery_priority \(value) becomes \(converted)")
-            service.withPendingPool(number) {
+            withPool(number) {
                 $0.options[key] = converted == 0 ? nil : .int(converted)
                 $0.lastChange = epoch
             }
-            service.proposeWhenDue()
         }
+        return !draft.isEmpty
     }
 }

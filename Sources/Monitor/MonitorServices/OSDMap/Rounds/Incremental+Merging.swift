@@ -1,77 +1,57 @@
 import CephEncoding
 import CephPlacement
 
-// Two consecutive incrementals as one. Most fields hold a new value, so the later one wins. The others toggle bits or
-// are applied in a fixed order, and cannot express two changes of the same thing.
+// Two consecutive incrementals as one. Most fields hold a new value, so the later one wins. Some events cannot share an epoch,
+// because an incremental applies its fields in a fixed order, or because daemons must see each of them.
 
 extension OSDMap.Incremental {
+    var changesPools: Bool { !newPools.isEmpty || !newPoolNames.isEmpty || !oldPools.isEmpty }
+
     /// Whether one incremental can hold these changes followed by `later`.
-    /// - Parameter map: the map to which these changes apply.
-    func canMerge(_ later: Self, on map: OSDMap) -> Bool {
-        guard !convertsMap(ofMaxOSD: map.maxOSD), !changeStretchMode, later.hasOnlyMergedFields,
-            !later.convertsMap(ofMaxOSD: max(map.maxOSD, newMaxOSD))
-        else { return false }
-        return !later.changedOSDs.contains(where: changes(osd:))
-            && later.changedPGs.allSatisfy { map.pgExists($0) && !changes(pg: $0) }
-            && !(later.removesOSDs && addsOverrides) && canMergePools(later, on: map)
-            && canMergeBlocklists(later)
+    /// - Parameters:
+    ///   - old: the map before these changes.
+    ///   - next: the map after them.
+    func canMerge(_ later: Self, from old: OSDMap, to next: OSDMap) -> Bool {
+        !convertsMap(old) && !later.convertsMap(next) && !(changeStretchMode && later.changeStretchMode)
+            && later.changedOSDs.allSatisfy { canMerge(later, osd: $0, from: old, to: next) }
+            && canMergePools(later, from: old) && canMergeBlocklists(later)
             && !later.oldErasureCodeProfiles.contains(where: newErasureCodeProfiles.contains)
     }
 
-    /// Whether a boot that is valid in `map` can follow these changes.
-    func admitsBoot(of osd: Int32, on map: OSDMap) -> Bool {
-        !convertsMap(ofMaxOSD: map.maxOSD) && !changes(osd: osd)
-    }
-
-    /// Whether ``merge(_:)`` copies all of these changes. It omits those that need an epoch of their own, such as stretch mode.
-    private var hasOnlyMergedFields: Bool {
-        var copy = Self(epoch: epoch, fsid: fsid)
-        copy.merge(self)
-        return copy == self
-    }
-
     /// Whether these changes convert or discard other parts of the map.
-    private func convertsMap(ofMaxOSD maxOSD: Int32) -> Bool {
-        fullMap.readableBytes > 0 || newRequireOSDRelease != .unchanged || (0..<maxOSD).contains(newMaxOSD)
+    private func convertsMap(_ map: OSDMap) -> Bool {
+        fullMap.readableBytes > 0 || newRequireOSDRelease != .unchanged
+            || (0..<map.maxOSD).contains(newMaxOSD)
     }
 
     private var changedOSDs: [Int32] {
         newState.keys + newWeight.keys + newXInfo.keys + newUUID.keys + newLost.keys + newPrimaryAffinity.keys
+            + newUpClient.keys
     }
 
     private func changes(osd: Int32) -> Bool {
-        newState.contains(osd) || newWeight.contains(osd) || newXInfo.contains(osd) || newUUID.contains(osd)
-            || newLost.contains(osd) || newPrimaryAffinity.contains(osd) || newUpClient.contains(osd)
+        newState.contains(osd) || newWeight.contains(osd) || newXInfo.contains(osd) || newLost.contains(osd)
+            || newPrimaryAffinity.contains(osd) || changesProcess(of: osd)
     }
 
-    private var removesOSDs: Bool { newState.contains { $0.value.contains(.exists) } }
-
-    /// A new override must not name an OSD that the same epoch removes (``ReferenceCheck``).
-    private var addsOverrides: Bool {
-        !(newPGTemp.isEmpty && newPrimaryTemp.isEmpty && newPGUpmap.isEmpty && newPGUpmapItems.isEmpty
-            && newPGUpmapPrimary.isEmpty)
+    /// Whether an OSD goes up or down, or its id passes to another disk.
+    private func changesProcess(of osd: Int32) -> Bool {
+        newState[osd]?.contains(.up) == true || newUpClient.contains(osd) || newUUID.contains(osd)
     }
 
-    private var changedPGs: [PGID] {
-        let added = [
-            newPGTemp.keys, newPrimaryTemp.keys, newPGUpmap.keys, newPGUpmapItems.keys,
-            newPGUpmapPrimary.keys,
-        ]
-        return Array(added.joined()) + Array([oldPGUpmap, oldPGUpmapItems, oldPGUpmapPrimary].joined())
+    /// An OSD's creation or removal is its only change in that epoch, and its process changes at most once.
+    private func canMerge(_ later: Self, osd: Int32, from old: OSDMap, to next: OSDMap) -> Bool {
+        guard changes(osd: osd) else { return true }
+        return old.exists(osd) && next.exists(osd) && later.newState[osd]?.contains(.exists) != true
+            && !(changesProcess(of: osd) && later.changesProcess(of: osd))
     }
 
-    private func changes(pg: PGID) -> Bool {
-        newPGTemp.contains(pg) || newPrimaryTemp.contains(pg) || newPGUpmap.contains(pg)
-            || newPGUpmapItems.contains(pg) || newPGUpmapPrimary.contains(pg) || oldPGUpmap.contains(pg)
-            || oldPGUpmapItems.contains(pg) || oldPGUpmapPrimary.contains(pg)
-    }
-
-    private func canMergePools(_ later: Self, on map: OSDMap) -> Bool {
-        let isNew = { (pool: Int64) in newPools.contains(pool) && !map.pools.contains(pool) }
+    private func canMergePools(_ later: Self, from old: OSDMap) -> Bool {
+        let isNew = { (pool: Int64) in newPools.contains(pool) && !old.pools.contains(pool) }
         // Ceph's daemons add names before they remove the old ones, and would lose a name that passes to another pool.
         return !(later.newPools.keys + later.newPoolNames.keys).contains(where: isNew)
             && !later.oldPools.contains { newPools.contains($0) || newPoolNames.contains($0) }
-            && !later.newPoolNames.values.contains { map.pool(named: $0) != nil }
+            && !later.newPoolNames.values.contains { old.pool(named: $0) != nil }
     }
 
     /// An entry must be in at least one map, or the OSDs would never disconnect its client.
@@ -82,19 +62,45 @@ extension OSDMap.Incremental {
             && !later.newRangeBlocklist.keys.contains(where: oldRangeBlocklist.contains)
     }
 
-    /// Adds changes for which ``canMerge(_:on:)`` is true.
-    mutating func merge(_ later: Self) {
-        mergeSettings(later)
+    /// Adds changes for which ``canMerge(_:from:to:)`` is true.
+    /// - Parameters:
+    ///   - old: the map before these changes.
+    ///   - next: the map after `later`.
+    mutating func merge(_ later: Self, from old: OSDMap, to next: OSDMap) {
+        let changedTwice = later.changedOSDs.filter { changes(osd: $0) }
         mergeOSDs(later)
+        for osd in changedTwice { restate(osd, from: old, to: next) }
+        mergeSettings(later)
+        mergeStretchMode(later)
         mergePools(later)
         mergeOverrides(later)
-        newBlocklist.overwrite(with: later.newBlocklist)
-        oldBlocklist += later.oldBlocklist
-        // A range keeps its first expiry.
-        for (range, time) in later.newRangeBlocklist where !newRangeBlocklist.contains(range) {
-            newRangeBlocklist[range] = time
-        }
-        oldRangeBlocklist += later.oldRangeBlocklist
+        mergeBlocklists(later)
+    }
+
+    private mutating func mergeOSDs(_ later: Self) {
+        newState.overwrite(with: later.newState)
+        newWeight.overwrite(with: later.newWeight)
+        newXInfo.overwrite(with: later.newXInfo)
+        newUUID.overwrite(with: later.newUUID)
+        newLost.overwrite(with: later.newLost)
+        newPrimaryAffinity.overwrite(with: later.newPrimaryAffinity)
+        newUpThru.overwrite(with: later.newUpThru)
+        newLastCleanInterval.overwrite(with: later.newLastCleanInterval)
+        newUpClient.overwrite(with: later.newUpClient)
+        newUpCluster.overwrite(with: later.newUpCluster)
+        newHeartbeatBackUp.overwrite(with: later.newHeartbeatBackUp)
+        newHeartbeatFrontUp.overwrite(with: later.newHeartbeatFrontUp)
+    }
+
+    /// Derives an OSD's toggles from the state that it must reach. An incremental applies the weight first, which clears some bits and
+    /// the old weight, then the toggles, and then the boot, which decides `up` and `stop`.
+    private mutating func restate(_ osd: Int32, from old: OSDMap, to next: OSDMap) {
+        var start = old.state(of: osd)
+        if newWeight[osd] ?? OSDWeight.out != OSDWeight.out { start.subtract([.autoOut, .new]) }
+        var toggles = start.symmetricDifference(next.state(of: osd))
+        if newUpClient.contains(osd) { toggles.subtract([.up, .stop]) }
+        newState[osd] = toggles.isEmpty ? nil : toggles
+        if newXInfo.contains(osd) || newWeight.contains(osd) { newXInfo[osd] = next.osdXInfos[Int(osd)] }
     }
 
     private mutating func mergeSettings(_ later: Self) {
@@ -107,18 +113,20 @@ extension OSDMap.Incremental {
         if later.newRequireMinCompatClient != .unchanged {
             newRequireMinCompatClient = later.newRequireMinCompatClient
         }
+        if later.newRequireOSDRelease != .unchanged { newRequireOSDRelease = later.newRequireOSDRelease }
         if later.mutateAllowCrimson != 0 { mutateAllowCrimson = later.mutateAllowCrimson }
         newCrushNodeFlags.overwrite(with: later.newCrushNodeFlags)
         newDeviceClassFlags.overwrite(with: later.newDeviceClassFlags)
     }
 
-    private mutating func mergeOSDs(_ later: Self) {
-        newState.overwrite(with: later.newState)
-        newWeight.overwrite(with: later.newWeight)
-        newXInfo.overwrite(with: later.newXInfo)
-        newUUID.overwrite(with: later.newUUID)
-        newLost.overwrite(with: later.newLost)
-        newPrimaryAffinity.overwrite(with: later.newPrimaryAffinity)
+    private mutating func mergeStretchMode(_ later: Self) {
+        guard later.changeStretchMode else { return }
+        changeStretchMode = true
+        stretchModeEnabled = later.stretchModeEnabled
+        newStretchBucketCount = later.newStretchBucketCount
+        newStretchModeBucket = later.newStretchModeBucket
+        newDegradedStretchMode = later.newDegradedStretchMode
+        newRecoveringStretchMode = later.newRecoveringStretchMode
     }
 
     private mutating func mergePools(_ later: Self) {
@@ -129,6 +137,9 @@ extension OSDMap.Incremental {
         for (pool, snaps) in later.newRemovedSnaps {
             newRemovedSnaps[pool, default: SnapIntervalSet()].formUnion(snaps)
         }
+        for (pool, snaps) in later.newPurgedSnaps {
+            newPurgedSnaps[pool, default: SnapIntervalSet()].formUnion(snaps)
+        }
         newErasureCodeProfiles.overwrite(with: later.newErasureCodeProfiles)
         oldErasureCodeProfiles += later.oldErasureCodeProfiles
     }
@@ -136,17 +147,42 @@ extension OSDMap.Incremental {
     private mutating func mergeOverrides(_ later: Self) {
         newPGTemp.overwrite(with: later.newPGTemp)
         newPrimaryTemp.overwrite(with: later.newPrimaryTemp)
-        newPGUpmap.overwrite(with: later.newPGUpmap)
-        newPGUpmapItems.overwrite(with: later.newPGUpmapItems)
-        newPGUpmapPrimary.overwrite(with: later.newPGUpmapPrimary)
-        for pg in later.oldPGUpmap { oldPGUpmap.insert(pg) }
-        for pg in later.oldPGUpmapItems { oldPGUpmapItems.insert(pg) }
-        for pg in later.oldPGUpmapPrimary { oldPGUpmapPrimary.insert(pg) }
+        newPGUpmap.overwrite(with: later.newPGUpmap, removing: later.oldPGUpmap, recordedIn: &oldPGUpmap)
+        newPGUpmapItems.overwrite(
+            with: later.newPGUpmapItems, removing: later.oldPGUpmapItems, recordedIn: &oldPGUpmapItems)
+        newPGUpmapPrimary.overwrite(
+            with: later.newPGUpmapPrimary, removing: later.oldPGUpmapPrimary, recordedIn: &oldPGUpmapPrimary)
+    }
+
+    private mutating func mergeBlocklists(_ later: Self) {
+        newBlocklist.overwrite(with: later.newBlocklist)
+        // The fencing of a daemon cannot wait for the next round, so it withdraws a pending removal.
+        if !later.newBlocklist.isEmpty { oldBlocklist.removeAll(where: later.newBlocklist.contains) }
+        oldBlocklist += later.oldBlocklist
+        // A range keeps its first expiry.
+        for (range, time) in later.newRangeBlocklist where !newRangeBlocklist.contains(range) {
+            newRangeBlocklist[range] = time
+        }
+        oldRangeBlocklist += later.oldRangeBlocklist
     }
 }
 
 extension CephMap {
     fileprivate mutating func overwrite(with other: Self) {
         for (key, value) in other { self[key] = value }
+    }
+
+    /// An incremental applies removals after additions, so a later addition withdraws a removal.
+    fileprivate mutating func overwrite(
+        with other: Self, removing removed: CephSet<Key>, recordedIn removals: inout CephSet<Key>
+    ) {
+        for (key, value) in other {
+            self[key] = value
+            removals.remove(key)
+        }
+        for key in removed {
+            self[key] = nil
+            removals.insert(key)
+        }
     }
 }

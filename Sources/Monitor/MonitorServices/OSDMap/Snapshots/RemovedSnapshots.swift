@@ -10,7 +10,7 @@ final class RemovedSnapshots: OSDMapComponent {
     unowned let service: OSDMapService
 
     /// Snapshot ids that were never used, to be recorded as purged with the next epoch.
-    private var pendingPseudoPurgedSnaps: CephMap<Int64, CephSet<UInt64>> = [:]
+    private var pendingPseudoPurgedSnaps: CephMap<Int64, SnapIntervalSet> = [:]
     private var lastLookup: (version: UInt64, pool: Int64, snap: UInt64, range: SnapRange?)?
     /// The most separate ranges of a pool that one epoch purges.
     private static let rangesPerEpoch = 5000
@@ -56,55 +56,54 @@ final class RemovedSnapshots: OSDMapComponent {
         _ pool: Int64, from first: UInt64, to end: UInt64
     ) throws -> (unpurged: SnapIntervalSet, purged: SnapIntervalSet) {
         var (unpurged, purged) = (SnapIntervalSet(), SnapIntervalSet())
-        var next = first
-        while next < end {
-            let range = try purgedRange(pool, from: next).flatMap { $0.end > next ? $0 : nil }
-            let begin = min(max(range?.begin ?? end, next), end)
+        var start = first
+        while start < end {
+            let range = try purgedRange(pool, from: start).flatMap { $0.end > start ? $0 : nil }
+            let begin = min(max(range?.begin ?? end, start), end)
             let stop = min(range?.end ?? end, end)
-            unpurged.insert(next, length: begin - next)
+            unpurged.insert(start, length: begin - start)
             purged.insert(begin, length: stop - begin)
-            next = stop
+            start = stop
         }
         return (unpurged, purged)
     }
 
     /// Whether a snapshot is removed or being removed. In a removed pool all are.
-    func isRemovedSnapshot(_ pool: Int64, _ snap: UInt64) throws -> Bool {
+    func isRemovedSnapshot(_ pool: Int64, _ snap: UInt64, in map: OSDMap) throws -> Bool {
         guard map.pools.contains(pool) else { return true }
-        if map.removedSnapsQueue[pool]?.contains(snap) ?? false { return true }
+        if map.removedSnapsQueue[pool]?.contains(snap) == true { return true }
+        // The store has no record of a pending purge yet.
+        if committed.removedSnapsQueue[pool]?.contains(snap) == true { return true }
         return try purgedRange(pool, holding: snap) != nil
-    }
-
-    func isPendingRemovedSnapshot(_ pool: Int64, _ snap: UInt64) -> Bool {
-        pending.oldPools.contains(pool) || pending.newRemovedSnaps[pool]?.contains(snap) ?? false
     }
 
     /// Writes the snapshots that this epoch purges, joined with adjacent ranges.
     func encodePurgedSnaps(into transaction: inout StoreTransaction) throws {
-        if !pending.newPurgedSnaps.isEmpty, try service.pendingMap().requireOSDRelease >= .octopus {
+        if !pending.newPurgedSnaps.isEmpty, next.requireOSDRelease >= .octopus {
             transaction.put(
-                SnapKey.prefix, SnapKey.purgedEpoch(pending.epoch).description,
+                SnapKey.prefix, SnapKey.purgedEpoch(next.epoch).description,
                 CephEncoder.encode(pending.newPurgedSnaps))
         }
-        for (pool, snaps) in pending.newPurgedSnaps {
+        // One pass in ascending order, because the store does not show the ranges that this transaction writes.
+        var purged = pending.newPurgedSnaps
+        for (pool, snaps) in pendingPseudoPurgedSnaps {
+            purged[pool, default: SnapIntervalSet()].formUnion(snaps)
+        }
+        for (pool, snaps) in purged {
             var last: SnapRange?
             for interval in snaps.intervals {
                 last = try notePurged(pool, interval.start, interval.end, after: last, into: &transaction)
             }
         }
-        for (pool, snaps) in pendingPseudoPurgedSnaps {
-            for snap in snaps { try notePurged(pool, snap, snap &+ 1, into: &transaction) }
-        }
     }
 
     /// - Parameter last: the range that this transaction has written before. The store does not show it yet.
     /// - Returns: the joined range.
-    @discardableResult
     private func notePurged(
-        _ pool: Int64, _ begin: UInt64, _ end: UInt64, after last: SnapRange? = nil,
+        _ pool: Int64, _ begin: UInt64, _ end: UInt64, after last: SnapRange?,
         into transaction: inout StoreTransaction
     ) throws -> SnapRange {
-        var range = SnapRange(begin: begin, end: end, epoch: pending.epoch)
+        var range = SnapRange(begin: begin, end: end, epoch: next.epoch)
         if begin > 0, let before = last?.end == begin ? last : try purgedRange(pool, holding: begin - 1) {
             transaction.erase(
                 SnapKey.prefix, SnapKey.purgedSnap(pool: pool, last: before.end &- 1).description)
@@ -124,8 +123,8 @@ final class RemovedSnapshots: OSDMapComponent {
         guard pending.newPurgedSnaps.isEmpty else { return false }
         let most = settings.maxSnapPrunePerEpoch == 0 ? 100_000 : settings.maxSnapPrunePerEpoch
         var taken: UInt64 = 0
-        for number in map.pools.keys {
-            guard taken < most, let reported = purged[number], let queue = map.removedSnapsQueue[number]
+        for number in committed.pools.keys {
+            guard taken < most, let reported = purged[number], let queue = committed.removedSnapsQueue[number]
             else {
                 continue
             }
@@ -146,7 +145,7 @@ final class RemovedSnapshots: OSDMapComponent {
                 actual.insert(interval.start, length: interval.length)
             }
             guard !actual.isEmpty else { continue }
-            pending.setPurgedSnapshots(of: number, to: actual)
+            draft.setPurgedSnapshots(of: number, to: actual)
             taken += actual.intervals.reduce(0) { $0 &+ $1.length }
         }
         return taken > 0
@@ -170,7 +169,7 @@ final class RemovedSnapshots: OSDMapComponent {
         }
         if !combined.isEmpty {
             transaction.put(
-                SnapKey.prefix, SnapKey.purgedEpoch(pending.epoch &- 1).description,
+                SnapKey.prefix, SnapKey.purgedEpoch(next.epoch &- 1).description,
                 CephEncoder.encode(combined))
         }
         transaction.eraseRange(SnapKey.prefix, from: "removed_snap_", to: "removed_snap`")
@@ -205,7 +204,7 @@ final class RemovedSnapshots: OSDMapComponent {
 
     /// Records an id that never named a snapshot as purged, with the next epoch.
     func noteUnused(_ snap: UInt64, in pool: Int64) {
-        pendingPseudoPurgedSnaps[pool, default: []].insert(snap)
+        pendingPseudoPurgedSnaps[pool, default: SnapIntervalSet()].insert(snap)
     }
 
     func createPending() { pendingPseudoPurgedSnaps = [:] }

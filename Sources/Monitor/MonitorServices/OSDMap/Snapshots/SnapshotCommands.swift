@@ -13,7 +13,7 @@ struct SnapshotCommands: OSDMapCommands {
     ]
 
     private func makeSnapshot(_ call: CommandCall) throws -> RequestOutcome {
-        let (number, pool, name) = try pool(call)
+        let (number, pool, name) = try pool(call, in: next)
         let snapshot = try call.arguments.required("snap")
         if pool.isUnmanagedSnapsMode {
             throw CommandError(.invalid, "pool \(name) is in unmanaged snaps mode")
@@ -27,8 +27,8 @@ struct SnapshotCommands: OSDMapCommands {
                 .notSupported,
                 "pool-level snapshots have been disabled for pools attached to an fs - poolid:\(number)")
         }
-        let (stamp, epoch) = (environment.now, pending.epoch)
-        service.withPendingPool(number) {
+        let (stamp, epoch) = (environment.now, next.epoch)
+        withPool(number) {
             $0.addSnapshot(snapshot, stamp: stamp)
             $0.snapEpoch = epoch
         }
@@ -36,7 +36,7 @@ struct SnapshotCommands: OSDMapCommands {
     }
 
     private func removeSnapshot(_ call: CommandCall) throws -> RequestOutcome {
-        let (number, pool, name) = try pool(call)
+        let (number, pool, name) = try pool(call, in: next)
         let snapshot = try call.arguments.required("snap")
         if pool.isUnmanagedSnapsMode {
             throw CommandError(.invalid, "pool \(name) is in unmanaged snaps mode")
@@ -44,14 +44,14 @@ struct SnapshotCommands: OSDMapCommands {
         guard let snap = pool.snapshot(named: snapshot) else {
             return .reply("pool \(name) snap \(snapshot) does not exist")
         }
-        let (epoch, consumesID) = (pending.epoch, service.snapshots.removalConsumesID)
-        service.withPendingPool(number) {
+        let (epoch, consumesID) = (next.epoch, service.snapshots.removalConsumesID)
+        withPool(number) {
             $0.removeSnapshot(snap, takesNumber: consumesID)
             $0.snapEpoch = epoch
         }
         // 16.2 does not notify the OSDs, which then keep the snapshot's objects.
         if call.release >= .reef {
-            pending.removeSnapshot(snap, of: number)
+            draft.removeSnapshot(snap, of: number)
         }
         return .propose("removed pool \(name) snap \(snapshot)")
     }
@@ -59,7 +59,7 @@ struct SnapshotCommands: OSDMapCommands {
     /// Makes OSDs trim a range of snapshots again, to clean up leaked ones. Only purged ones are left out: as in Ceph,
     /// a snapshot that still has a name loses its data too.
     private func forceRemoveSnapshots(_ call: CommandCall) throws -> RequestOutcome {
-        let (number, pool, name) = try pool(call)
+        let (number, pool, name) = try pool(call, in: next)
         guard pool.isPoolSnapsMode || pool.isUnmanagedSnapsMode else {
             throw CommandError(.invalid, "pool \(name) invalid snaps mode")
         }
@@ -83,9 +83,9 @@ struct SnapshotCommands: OSDMapCommands {
         let count = removed.intervals.reduce(0) { $0 &+ $1.length }
         if count > Self.maxSnapsListed { text += ",… (\(count) in all)" }
         guard !isDryRun else { return .reply(text) }
-        if !removed.isEmpty { pending.removeSnapshots(removed, of: number) }
-        let epoch = pending.epoch
-        service.withPendingPool(number) { $0.snapEpoch = epoch }
+        if !removed.isEmpty { draft.removeSnapshots(removed, of: number) }
+        let epoch = next.epoch
+        withPool(number) { $0.snapEpoch = epoch }
         return .propose(text)
     }
 

@@ -14,10 +14,11 @@ struct PoolStretchCommands: OSDMapCommands {
     ]
 
     private func showStretch(_ call: CommandCall) throws -> CommandReply {
-        let (number, pool, name) = try pool(call)
+        let (number, pool, name) = try pool(call, in: committed)
         guard pool.isStretchPool else { throw CommandError(.noEntry, "\(name)  is not a stretch pool.") }
-        let barrier = map.crush.typeNames[Int32(truncatingIfNeeded: pool.peeringCrushBucketBarrier)] ?? ""
-        let rule = map.crush.ruleNames[Int32(pool.crushRule)] ?? "\(pool.crushRule)"
+        let barrier =
+            committed.crush.typeNames[Int32(truncatingIfNeeded: pool.peeringCrushBucketBarrier)] ?? ""
+        let rule = committed.crush.ruleNames[Int32(pool.crushRule)] ?? "\(pool.crushRule)"
         let plain = """
             pool: \(name)
             pool_id: \(number)
@@ -46,11 +47,11 @@ struct PoolStretchCommands: OSDMapCommands {
     }
 
     private func stretchPool(_ call: CommandCall) throws -> RequestOutcome {
-        let (number, pool, name) = try pool(call)
+        let (number, pool, name) = try pool(call, in: next)
         let count = try bucketCount(call, "peering_crush_bucket_count")
         let target = try bucketCount(call, "peering_crush_bucket_target")
         let barrier = try barrier(call)
-        let buckets = map.crush.nonShadowRoots.flatMap { map.crush.descendants(of: $0, type: barrier.type) }
+        let buckets = next.crush.nonShadowRoots.flatMap { next.crush.descendants(of: $0, type: barrier.type) }
         let isSure = try call.isSure()
         for (what, wanted) in [("count", count), ("target", target)] where wanted > buckets.count && !isSure {
             throw CommandError(
@@ -59,7 +60,7 @@ struct PoolStretchCommands: OSDMapCommands {
                     + " unavailability, pass --yes-i-really-mean-it to proceed")
         }
         let copies = try copies(call, of: pool)
-        service.withPendingPool(number) {
+        withPool(number) {
             $0.peeringCrushBucketCount = count
             $0.peeringCrushBucketTarget = target
             $0.peeringCrushBucketBarrier = UInt32(bitPattern: barrier.type)
@@ -69,10 +70,10 @@ struct PoolStretchCommands: OSDMapCommands {
     }
 
     private func unstretchPool(_ call: CommandCall) throws -> RequestOutcome {
-        let (number, pool, name) = try pool(call)
+        let (number, pool, name) = try pool(call, in: next)
         guard pool.isStretchPool else { throw CommandError(.noEntry, "pool \(name) is not a stretch pool") }
         let copies = try copies(call, of: pool)
-        service.withPendingPool(number) {
+        withPool(number) {
             $0.peeringCrushBucketCount = 0
             $0.peeringCrushBucketTarget = 0
             $0.peeringCrushBucketBarrier = 0
@@ -96,7 +97,7 @@ struct PoolStretchCommands: OSDMapCommands {
         guard let name = try call.arguments.string(argument), !name.isEmpty else {
             throw CommandError(.invalid, "\(argument) must be provided")
         }
-        guard let type = map.crush.type(named: name) else {
+        guard let type = next.crush.type(named: name) else {
             throw CommandError(.invalid, "\(argument) \(name) does not exist")
         }
         guard type != 0 else { throw CommandError(.invalid, "\(argument) \(name) is not a bucket type") }
@@ -136,7 +137,7 @@ struct PoolStretchCommands: OSDMapCommands {
 
     private func poolRule(_ name: String, for pool: PGPool) throws -> UInt8 {
         guard !name.isEmpty else { throw CommandError(.invalid, "crush_rule must be provided") }
-        guard let number = map.crush.rule(named: name), let rule = map.crush.rule(number) else {
+        guard let number = next.crush.rule(named: name), let rule = next.crush.rule(number) else {
             throw CommandError(.noEntry, "crush rule \(name) does not exist")
         }
         guard rule.suits(erasure: pool.isErasure) else {

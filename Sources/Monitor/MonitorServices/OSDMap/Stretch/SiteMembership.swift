@@ -7,12 +7,12 @@ package struct SiteMembership: OSDMapComponent {
     private var monmap: MonMap { context.monmap }
 
     /// Whether both the monmap and the OSD map are in stretch mode. They change one after the other.
-    package var isStretched: Bool { monmap.stretchModeEnabled && map.stretchModeEnabled }
+    package var isStretched: Bool { monmap.stretchModeEnabled && committed.stretchModeEnabled }
 
     /// The type of the buckets that are the sites; nil outside stretch mode.
     private var siteType: String? {
         guard isStretched else { return nil }
-        return map.crush.typeNames[map.stretchModeBucket]
+        return committed.crush.typeNames[committed.stretchModeBucket]
     }
 
     /// The sites as the current quorum shows them; nil outside stretch mode.
@@ -35,9 +35,11 @@ package struct SiteMembership: OSDMapComponent {
             return false
         }
         let osd = Int32(clamping: session.name.number)
-        guard let osdSite = map.crush.ancestor(of: osd, type: map.stretchModeBucket) else { return false }
+        guard let osdSite = committed.crush.ancestor(of: osd, type: committed.stretchModeBucket) else {
+            return false
+        }
         let ownSite = monmap.monitors[context.name]?.crushLocation[siteType].flatMap {
-            map.crush.item(named: $0)
+            committed.crush.item(named: $0)
         }
         session.isInLocalSite = ownSite == osdSite
         return ownSite != osdSite

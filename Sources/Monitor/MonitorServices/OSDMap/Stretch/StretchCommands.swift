@@ -47,11 +47,13 @@ final class StretchCommands {
         let bucket = try argument("dividing_bucket", "dividing bucket")
         try osdMaps.stretch.checkPoolsCanStretch(ruleName: rule)
         try checkSites(dividedBy: bucket, tiebreaker: tiebreaker)
-        try osdMaps.stretch.enableStretchMode(dividingBucket: bucket, ruleName: rule)
+        try osdMaps.atomically {
+            try osdMaps.stretch.enableStretchMode(dividingBucket: bucket, ruleName: rule)
+        }
         pending.disallowedLeaders.insert(tiebreaker)
         pending.tiebreakerMonitor = tiebreaker
         pending.stretchModeEnabled = true
-        osdMaps.proposeNow()
+        monMaps.proposeTogether(with: osdMaps)
         return .propose(CommandReply(), now: true)
     }
 
@@ -67,12 +69,13 @@ final class StretchCommands {
                     + " to the default size, min_size and crush_rule. Pass --yes-i-really-mean-it to proceed."
             )
         }
-        try osdMaps.stretch.disableStretchMode(ruleName: try call.arguments.string("crush_rule") ?? "")
+        let rule = try call.arguments.string("crush_rule") ?? ""
+        try osdMaps.atomically { try osdMaps.stretch.disableStretchMode(ruleName: rule) }
         pending.stretchModeEnabled = false
         pending.tiebreakerMonitor = ""
         pending.disallowedLeaders.removeAll()
         pending.stretchMarkedDownMonitors.removeAll()
-        osdMaps.proposeNow()
+        monMaps.proposeTogether(with: osdMaps)
         return .propose(CommandReply(), now: true)
     }
 
@@ -127,8 +130,8 @@ final class StretchCommands {
         guard !location.isEmpty else {
             throw CommandError(.invalid, "mon.\(name) does not have a location specified")
         }
-        let map = osdMaps.map
-        let siteType = map.crush.typeNames[map.stretchModeBucket] ?? ""
+        let committed = osdMaps.committed
+        let siteType = committed.crush.typeNames[committed.stretchModeBucket] ?? ""
         guard let site = location[siteType] else {
             throw CommandError(
                 .invalid,

@@ -20,10 +20,9 @@ final class StretchMode: OSDMapComponent {
     init(service: OSDMapService) { self.service = service }
 
     /// Enters degraded stretch mode while one site is down, and leaves it once both sites have all data.
-    func reconcileSites() {
-        guard context.quorum.isLeader, service.isWriteable, !pending.changeStretchMode,
-            let sites = service.sites.current
-        else { return }
+    /// - Returns: whether the map changes.
+    func reconcileSites() -> Bool {
+        guard !pending.changeStretchMode, let sites = service.sites.current else { return false }
         let hasNewReport = hasNewDigest()
         if let (lost, remaining) = lostSite(sites) {
             degradeStretchMode(lost: lost, remaining: remaining)
@@ -36,36 +35,39 @@ final class StretchMode: OSDMapComponent {
                 endStretchRecovery()
             }
         }
+        return !draft.isEmpty
     }
 
     /// The site that has lost its monitors and all its OSDs, and the other one; nil if no action is needed.
     private func lostSite(_ sites: StretchSites) -> (
         lost: (bucket: Int32, monitors: [String]), remaining: Int32
     )? {
-        guard map.degradedStretchMode == 0 || map.recoveringStretchMode != 0 else { return nil }
+        guard next.degradedStretchMode == 0 || next.recoveringStretchMode != 0 else { return nil }
         guard sites.silent.count == 1, sites.present.count == 1,
             let (name, monitors) = sites.silent.elements.first,
-            let other = sites.present.first, let lost = map.crush.item(named: name),
-            let remaining = map.crush.item(named: other), map.isSubtreeDown(lost)
+            let other = sites.present.first, let lost = next.crush.item(named: name),
+            let remaining = next.crush.item(named: other), next.isSubtreeDown(lost)
         else { return nil }
         // During a recovery, the lost site may hold the only copy of data written while the other site was down.
-        guard !map.pools.contains(where: { $0.value.peeringCrushMandatoryMember == lost }) else { return nil }
+        guard !next.pools.contains(where: { $0.value.peeringCrushMandatoryMember == lost }) else {
+            return nil
+        }
         return ((lost, monitors), remaining)
     }
 
     /// Whether enough OSDs are up to start recovering to both sites.
     private var canRecover: Bool {
-        guard map.degradedStretchMode != 0, map.recoveringStretchMode == 0, map.osdCount > 0 else {
+        guard next.degradedStretchMode != 0, next.recoveringStretchMode == 0, next.osdCount > 0 else {
             return false
         }
-        return Double(map.upOSDCount) / Double(map.osdCount) > settings.stretchRecoveryRatio
+        return Double(next.upOSDCount) / Double(next.osdCount) > settings.stretchRecoveryRatio
     }
 
     // MARK: Ending a recovery
 
     /// Records when this monitor first saw the current recovery.
     func noteStretchRecovery() {
-        let isRecovering = map.stretchModeEnabled && map.recoveringStretchMode != 0
+        let isRecovering = committed.stretchModeEnabled && committed.recoveringStretchMode != 0
         recoveringSince = isRecovering ? recoveringSince ?? context.quorum.time : nil
     }
 
@@ -87,9 +89,9 @@ final class StretchMode: OSDMapComponent {
     }
 
     /// Makes all pools span two buckets of a type, with the next epoch.
-    /// - Throws: ``CommandError`` if the map does not allow it; then nothing is pending.
+    /// - Throws: ``CommandError`` if the map does not allow it.
     func enableStretchMode(dividingBucket: String, ruleName: String) throws {
-        let crush = try service.pendingCrush()
+        let crush = next.crush
         guard let type = crush.type(named: dividingBucket) else {
             throw CommandError(.noEntry, "\(dividingBucket) is not a valid crush bucket type")
         }
@@ -108,8 +110,8 @@ final class StretchMode: OSDMapComponent {
         try checkPoolsCanStretch(rule: rule)
         let (size, minSize) = (settings.stretchPoolSize, settings.stretchPoolMinSize)
         try service.crushValidator.smokeTest(rule: rule, size: Int(UInt8(clamping: size)))
-        for number in map.pools.keys {
-            service.withPendingPool(number) {
+        for number in next.pools.keys {
+            withPool(number) {
                 $0.crushRule = UInt8(truncatingIfNeeded: rule)
                 $0.peeringCrushBucketCount = 2
                 $0.peeringCrushBucketTarget = 2
@@ -119,7 +121,7 @@ final class StretchMode: OSDMapComponent {
                 $0.minSize = UInt8(clamping: minSize)
             }
         }
-        pending.setStretchMode(true, buckets: 2, type: type)
+        draft.setStretchMode(true, buckets: 2, type: type)
     }
 
     /// Two sites have to hold the same data. Newer releases allow a small difference.
@@ -139,7 +141,7 @@ final class StretchMode: OSDMapComponent {
 
     /// Checks that all pools can enter stretch mode with the named rule.
     func checkPoolsCanStretch(ruleName: String) throws {
-        guard let rule = try service.pendingCrush().rule(named: ruleName) else {
+        guard let rule = next.crush.rule(named: ruleName) else {
             // Ceph prints the error's number in place of the name.
             throw CommandError(.noEntry, "unrecognized crush rule \(-ErrorNumber.noEntry.rawValue)")
         }
@@ -148,30 +150,30 @@ final class StretchMode: OSDMapComponent {
 
     private func checkPoolsCanStretch(rule: Int) throws {
         let size = UInt8(clamping: settings.poolDefaultSize)
-        for (number, pool) in map.pools {
+        for (number, pool) in next.pools {
             guard pool.isReplicated else {
                 throw CommandError(
                     .invalid,
-                    "stretched pools must be replicated; '\(service.poolName(number))' is erasure-coded")
+                    "stretched pools must be replicated; '\(next.poolName(number))' is erasure-coded")
             }
             let isDefault = pool.size == size && pool.minSize == settings.poolDefaultMinSize(ofSize: size)
             guard isDefault || Int(pool.crushRule) == rule else {
                 throw CommandError(
                     .invalid,
                     "we currently require stretch mode pools start out with the default size/min_size,"
-                        + " which '\(service.poolName(number))' does not")
+                        + " which '\(next.poolName(number))' does not")
             }
         }
     }
 
     /// Gives all pools the default sizes and a rule for one site again, with the next epoch.
     /// - Parameter ruleName: empty for the default rule.
-    /// - Throws: ``CommandError`` if the map does not allow it; then nothing is pending.
+    /// - Throws: ``CommandError`` if the map does not allow it.
     func disableStretchMode(ruleName: String) throws {
-        guard map.stretchModeEnabled else {
+        guard next.stretchModeEnabled else {
             throw CommandError(.invalid, "stretch mode is already disabled")
         }
-        guard map.recoveringStretchMode == 0 else {
+        guard next.recoveringStretchMode == 0 else {
             throw CommandError(.busy, "stretch mode is currently recovering and cannot be disabled")
         }
         let rule =
@@ -180,8 +182,8 @@ final class StretchMode: OSDMapComponent {
         let size = UInt8(clamping: settings.poolDefaultSize)
         let minSize = settings.poolDefaultMinSize(ofSize: size)
         try service.crushValidator.smokeTest(rule: Int(rule), size: Int(size))
-        for number in map.pools.keys {
-            service.withPendingPool(number) {
+        for number in next.pools.keys {
+            withPool(number) {
                 $0.peeringCrushBucketCount = 0
                 $0.peeringCrushBucketTarget = 0
                 $0.peeringCrushBucketBarrier = 0
@@ -189,14 +191,14 @@ final class StretchMode: OSDMapComponent {
                 ($0.crushRule, $0.size, $0.minSize) = (rule, size, minSize)
             }
         }
-        pending.setStretchMode(false, buckets: 0, type: 0)
+        draft.setStretchMode(false, buckets: 0, type: 0)
     }
 
     private func ruleWithoutStretch(named name: String) throws -> UInt8 {
-        guard let number = map.crush.rule(named: name), let rule = map.crush.rule(number) else {
+        guard let number = next.crush.rule(named: name), let rule = next.crush.rule(number) else {
             throw CommandError(.invalid, "unrecognized crush rule \(name)")
         }
-        for pool in map.pools.values {
+        for pool in next.pools.values {
             guard rule.type == pool.type else {
                 throw CommandError(.invalid, "crush rule \(name) type does not match pool type")
             }
@@ -210,17 +212,16 @@ final class StretchMode: OSDMapComponent {
 
     /// Keeps the parameters of the mode, and changes only how far it is degraded.
     private func changeStretch(degraded: UInt32, recovering: UInt32, _ body: (inout PGPool) -> Void) {
-        pending.setStretchMode(
-            map.stretchModeEnabled, buckets: map.stretchBucketCount, type: map.stretchModeBucket,
+        draft.setStretchMode(
+            next.stretchModeEnabled, buckets: next.stretchBucketCount, type: next.stretchModeBucket,
             degraded: degraded, recovering: recovering)
-        for (number, pool) in map.pools where pool.isStretchPool {
-            let epoch = pending.epoch
-            service.withPendingPool(number) {
+        for (number, pool) in next.pools where pool.isStretchPool {
+            let epoch = next.epoch
+            withPool(number) {
                 body(&$0)
                 $0.forceResend(epoch)
             }
         }
-        service.proposeNow()
     }
 
     /// Enters degraded stretch mode: the surviving site serves alone, with half the replicas. New writes exist only
@@ -229,7 +230,7 @@ final class StretchMode: OSDMapComponent {
         let monMaps = service.dependencies.monMaps
         // The next check retries.
         guard monMaps.isWriteable else { return }
-        let names = [lost.bucket, remaining].map { map.crush.itemNames[$0] ?? "\($0)" }
+        let names = [lost.bucket, remaining].map { next.crush.itemNames[$0] ?? "\($0)" }
         environment.log(
             0, .mon, "site \(names[0]) is down; entering degraded stretch mode with site \(names[1])")
         changeStretch(degraded: 1, recovering: 0) {
@@ -239,21 +240,23 @@ final class StretchMode: OSDMapComponent {
             $0.peeringCrushMandatoryMember = remaining
             $0.minSize /= 2
         }
-        for name in lost.monitors { monMaps.pending.stretchMarkedDownMonitors.insert(name) }
-        monMaps.proposeNow()
+        ifKept { [service] in
+            for name in lost.monitors { monMaps.pending.stretchMarkedDownMonitors.insert(name) }
+            service.proposeTogether(with: monMaps)
+        }
     }
 
     /// Starts the recovery: both sites are up again, but some data exists on only one of them.
     private func beginStretchRecovery() {
-        guard context.quorum.isLeader, map.degradedStretchMode != 0, map.recoveringStretchMode == 0 else {
+        guard next.degradedStretchMode != 0, next.recoveringStretchMode == 0 else {
             return
         }
-        changeStretch(degraded: map.degradedStretchMode, recovering: 1) { _ in }
+        changeStretch(degraded: next.degradedStretchMode, recovering: 1) { _ in }
     }
 
     /// Starts the recovery at an operator's command.
     func forceStretchRecovery() throws {
-        if map.degradedStretchMode != 0, let silent = service.sites.current?.silent, !silent.isEmpty {
+        if next.degradedStretchMode != 0, let silent = service.sites.current?.silent, !silent.isEmpty {
             throw CommandError(
                 .busy,
                 "no monitor of \(silent.keys.joined(separator: ", ")) is in the quorum; start those first:"
@@ -264,19 +267,21 @@ final class StretchMode: OSDMapComponent {
 
     /// Ends the recovery: both sites have all data, and their monitors may lead again.
     func endStretchRecovery() {
-        guard context.quorum.isLeader, map.degradedStretchMode != 0, map.recoveringStretchMode != 0 else {
+        guard next.degradedStretchMode != 0, next.recoveringStretchMode != 0 else {
             return
         }
         let monMaps = service.dependencies.monMaps
         guard monMaps.isWriteable else { return }
-        let (count, minSize) = (map.stretchBucketCount, settings.stretchPoolMinSize)
+        let (count, minSize) = (next.stretchBucketCount, settings.stretchPoolMinSize)
         changeStretch(degraded: 0, recovering: 0) {
             $0.peeringCrushBucketCount = count
             $0.peeringCrushMandatoryMember = PGPool.noItem
             $0.minSize = UInt8(clamping: minSize)
         }
-        monMaps.pending.stretchMarkedDownMonitors.removeAll()
-        monMaps.proposeNow()
+        ifKept { [service] in
+            monMaps.pending.stretchMarkedDownMonitors.removeAll()
+            service.proposeTogether(with: monMaps)
+        }
     }
 
     func onRestart() { seenDigest = nil }

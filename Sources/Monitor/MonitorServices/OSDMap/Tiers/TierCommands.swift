@@ -27,8 +27,8 @@ struct TierCommands: OSDMapCommands {
 
     private func addTier(_ call: CommandCall) throws -> RequestOutcome {
         try service.checkClusterFeatures(.osdCachePool)
-        let (number, base, name) = try pool(call)
-        let (tierNumber, tier, tierName) = try pool(call, "tierpool")
+        let (number, base, name) = try pool(call, in: next)
+        let (tierNumber, tier, tierName) = try pool(call, "tierpool", in: next)
         if let done = try checkBecomesTier(number, base, tierNumber, tier) { return done }
         let isForced =
             try call.release >= .reef
@@ -55,20 +55,20 @@ struct TierCommands: OSDMapCommands {
     }
 
     private func link(_ tierNumber: Int64, to number: Int64) {
-        let epoch = pending.epoch
-        service.withPendingPool(number) {
+        let epoch = next.epoch
+        withPool(number) {
             $0.tiers.insert(UInt64(bitPattern: tierNumber))
             // The tier takes over the snapshots.
             $0.snapEpoch = epoch
         }
-        service.withPendingPool(tierNumber) { $0.tierOf = number }
+        withPool(tierNumber) { $0.tierOf = number }
     }
 
     /// - Returns: the reply if the pool is this tier already.
     private func checkBecomesTier(
         _ number: Int64, _ base: PGPool, _ tierNumber: Int64, _ tier: PGPool
     ) throws -> RequestOutcome? {
-        let (name, tierName) = (service.poolName(number), service.poolName(tierNumber))
+        let (name, tierName) = (next.poolName(number), next.poolName(tierNumber))
         for (name, pool) in [(tierName, tier), (name, base)] where pool.flags.contains(.crimson) {
             throw CommandError(
                 .invalid, "pool '\(name)' is a crimson pool, tiering features are not supported")
@@ -82,11 +82,11 @@ struct TierCommands: OSDMapCommands {
         if base.isTier {
             throw CommandError(
                 .invalid,
-                "pool '\(name)' is already a tier of '\(service.poolName(base.tierOf))', multiple tiers are not yet"
+                "pool '\(name)' is already a tier of '\(next.poolName(base.tierOf))', multiple tiers are not yet"
                     + " supported.")
         }
         if !tier.tiers.isEmpty {
-            let tiers = tier.tiers.map { "'\(service.poolName(Int64(bitPattern: $0)))'," }.joined()
+            let tiers = tier.tiers.map { "'\(next.poolName(Int64(bitPattern: $0)))'," }.joined()
             throw CommandError(
                 .invalid,
                 "pool '\(tierName)' has following tier(s) already:\(tiers) multiple tiers are not yet"
@@ -94,14 +94,14 @@ struct TierCommands: OSDMapCommands {
         }
         if tier.isTier {
             throw CommandError(
-                .invalid, "tier pool '\(tierName)' is already a tier of '\(service.poolName(tier.tierOf))'")
+                .invalid, "tier pool '\(tierName)' is already a tier of '\(next.poolName(tier.tierOf))'")
         }
         return nil
     }
 
     private func checkRemovesTier(_ number: Int64, _ base: PGPool, _ tier: PGPool?) throws {
         guard service.dependencies.isUsedByFileSystem(number) else { return }
-        let name = service.poolName(number)
+        let name = next.poolName(number)
         if base.isErasure, !base.flags.contains(.ecOverwrites) {
             throw CommandError(
                 .busy,
@@ -116,8 +116,8 @@ struct TierCommands: OSDMapCommands {
     }
 
     private func removeTier(_ call: CommandCall) throws -> RequestOutcome {
-        let (number, base, name) = try pool(call)
-        let (tierNumber, tier, tierName) = try pool(call, "tierpool")
+        let (number, base, name) = try pool(call, in: next)
+        let (tierNumber, tier, tierName) = try pool(call, "tierpool", in: next)
         let tierID = UInt64(bitPattern: tierNumber)
         try checkRemovesTier(number, base, tier)
         let done = "pool '\(tierName)' is now (or already was) not a tier of '\(name)'"
@@ -125,7 +125,7 @@ struct TierCommands: OSDMapCommands {
         guard tier.tierOf == number else {
             throw CommandError(
                 .invalid,
-                "tier pool '\(tierName)' is a tier of '\(service.poolName(tier.tierOf))':"
+                "tier pool '\(tierName)' is a tier of '\(next.poolName(tier.tierOf))':"
                     + " THIS SHOULD NOT HAVE HAPPENED AT ALL")
         }
         if base.readTier == tierNumber {
@@ -133,15 +133,15 @@ struct TierCommands: OSDMapCommands {
                 .busy,
                 "tier pool '\(tierName)' is the overlay for '\(name)'; please remove-overlay first")
         }
-        service.withPendingPool(number) { $0.tiers.remove(tierID) }
-        service.withPendingPool(tierNumber) { $0.clearTier() }
+        withPool(number) { $0.tiers.remove(tierID) }
+        withPool(tierNumber) { $0.clearTier() }
         return .propose(done)
     }
 
     private func setOverlay(_ call: CommandCall) throws -> RequestOutcome {
         try service.checkClusterFeatures(.osdCachePool)
-        let (number, base, name) = try pool(call)
-        let (overlayNumber, overlay, overlayName) = try pool(call, "overlaypool")
+        let (number, base, name) = try pool(call, in: next)
+        let (overlayNumber, overlay, overlayName) = try pool(call, "overlaypool", in: next)
         guard base.tiers.contains(UInt64(bitPattern: overlayNumber)) else {
             throw CommandError(.invalid, "tier pool '\(overlayName)' is not a tier of '\(name)'")
         }
@@ -150,16 +150,16 @@ struct TierCommands: OSDMapCommands {
         if base.readTier >= 0 {
             throw CommandError(
                 .invalid,
-                "pool '\(name)' has overlay '\(service.poolName(base.readTier))'; please remove-overlay first"
+                "pool '\(name)' has overlay '\(next.poolName(base.readTier))'; please remove-overlay first"
             )
         }
-        let epoch = pending.epoch
-        service.withPendingPool(number) {
+        let epoch = next.epoch
+        withPool(number) {
             $0.readTier = overlayNumber
             $0.writeTier = overlayNumber
             $0.forceResend(epoch)
         }
-        service.withPendingPool(overlayNumber) { $0.forceResend(epoch) }
+        withPool(overlayNumber) { $0.forceResend(epoch) }
         if overlay.cacheMode == PGPool.CacheMode.none.rawValue {
             status += " (WARNING: overlay pool cache_mode is still NONE)"
         }
@@ -167,15 +167,15 @@ struct TierCommands: OSDMapCommands {
     }
 
     private func removeOverlay(_ call: CommandCall) throws -> RequestOutcome {
-        let (number, base, name) = try pool(call)
+        let (number, base, name) = try pool(call, in: next)
         let status = "there is now (or already was) no overlay for '\(name)'"
         guard base.readTier >= 0 else { return .reply(status) }
         try checkRemovesTier(number, base, nil)
-        let epoch = pending.epoch
+        let epoch = next.epoch
         for tier in [base.readTier, base.writeTier] where tier >= 0 {
-            service.withPendingPool(tier) { $0.forceResend(epoch) }
+            withPool(tier) { $0.forceResend(epoch) }
         }
-        service.withPendingPool(number) {
+        withPool(number) {
             $0.readTier = -1
             $0.writeTier = -1
             $0.forceResend(epoch)
@@ -185,8 +185,8 @@ struct TierCommands: OSDMapCommands {
 
     private func addCache(_ call: CommandCall) throws -> RequestOutcome {
         try service.checkClusterFeatures(.osdCachePool)
-        let (number, base, name) = try pool(call)
-        let (tierNumber, tier, tierName) = try pool(call, "tierpool")
+        let (number, base, name) = try pool(call, in: next)
+        let (tierNumber, tier, tierName) = try pool(call, "tierpool", in: next)
         if let done = try checkBecomesTier(number, base, tierNumber, tier) { return done }
         let size = try call.arguments.requiredInt("size")
         if let sum = service.poolSum(tierNumber), sum.numObjects != 0 {
@@ -207,14 +207,14 @@ struct TierCommands: OSDMapCommands {
                 .invalid, "osd tier cache default hit set type '\(typeName)' is not a known type")
         }
         link(tierNumber, to: number)
-        let epoch = pending.epoch
-        service.withPendingPool(number) {
+        let epoch = next.epoch
+        withPool(number) {
             $0.readTier = tierNumber
             $0.writeTier = tierNumber
             $0.forceResend(epoch)
         }
         let options = context.options
-        service.withPendingPool(tierNumber) {
+        withPool(tierNumber) {
             $0.forceResend(epoch)
             $0.cacheMode = mode.rawValue
             $0.hitSetCount = options.int(.osd_tier_default_cache_hit_set_count)
@@ -231,7 +231,7 @@ struct TierCommands: OSDMapCommands {
 
     private func setCacheMode(_ call: CommandCall) throws -> RequestOutcome {
         try service.checkClusterFeatures(.osdCachePool)
-        let (number, pool, name) = try pool(call)
+        let (number, pool, name) = try pool(call, in: next)
         guard pool.isTier else { throw CommandError(.invalid, "pool '\(name)' is not a tier") }
         let modeName = try call.arguments.required("mode")
         guard let mode = PGPool.CacheMode(named: modeName) else {
@@ -241,11 +241,11 @@ struct TierCommands: OSDMapCommands {
         let done = "set cache-mode for pool '\(name)' to \(mode.name)"
         if pool.cacheMode == mode.rawValue { return .reply(done) }
         try checkTransition(from: pool, to: mode, number, name)
-        service.withPendingPool(number) {
+        withPool(number) {
             $0.cacheMode = mode.rawValue
             $0.flags.insert(.incompleteClones)
         }
-        guard mode == .none, let base = map.pools[pool.tierOf],
+        guard mode == .none, let base = next.pools[pool.tierOf],
             base.readTier == number || base.writeTier == number
         else { return .propose(done) }
         return .propose(done + " (WARNING: pool is still configured as read or write tier)")

@@ -1,0 +1,52 @@
+import CephEncoding
+
+/// The blocklist, for the services that fence their failed daemons.
+protocol OSDBlocklist: WriteableService {
+    /// Whether ``mustBeWriteable()`` would pass.
+    var canBlocklist: Bool { get }
+
+    /// Blocklists addresses in the same Paxos value as the pending state of `service`.
+    /// - Returns: the epoch from which the addresses are blocklisted.
+    @discardableResult
+    func blocklist(_ addresses: EntityAddressVector, until: UTime, with service: any WriteableService)
+        -> UInt32
+
+    /// Runs a command of another service. If the command throws, its changes to the osdmap are dropped.
+    func atomically<Value>(_ command: () throws -> Value) throws -> Value
+}
+
+extension OSDMapService: OSDBlocklist {
+    var canBlocklist: Bool { isWriteable && !storeGuard.isFrozen }
+
+    package func mustBeWriteable() throws {
+        if let refusal = storeGuard.refusal { throw refusal }
+        if !isWriteable { throw Retry.whenWriteable(self) }
+    }
+
+    /// For commands of other services that validate against the committed pools, and then change them.
+    func mustHaveSettledPools() throws {
+        try mustBeWriteable()
+        if pending.incremental.changesPools { throw drafts.nextRound() }
+    }
+
+    func atomically<Value>(_ command: () throws -> Value) throws -> Value { try drafts.apply(command) }
+
+    /// Makes a change that any epoch can hold, and commits it together with the pending state of `service`.
+    func add(with service: any WriteableService, _ edit: (inout OSDMapDraft) -> Void) {
+        drafts.add(edit) { self.proposeTogether(with: service) }
+    }
+
+    @discardableResult
+    func blocklist(_ addresses: EntityAddressVector, until: UTime, with service: any WriteableService)
+        -> UInt32
+    {
+        add(with: service) { draft in
+            for address in addresses.addresses { draft.blocklist(blocklistForm(of: address), until: until) }
+        }
+        return pending.epoch
+    }
+
+    func blocklistForm(of address: EntityAddress) -> EntityAddress {
+        address.with(kind: pending.next.requireOSDRelease >= .nautilus ? .any : .legacy)
+    }
+}
