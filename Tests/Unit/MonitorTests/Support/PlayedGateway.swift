@@ -12,6 +12,8 @@ import Testing
 
 /// A simulated NVMe-oF gateway that sends beacons and applies maps as `ceph-nvmeof-monitor-client` does.
 final class PlayedGateway {
+    typealias Sent = [(message: MessageEnvelope, connection: ConnectionID)]
+
     static let key = NVMeofMap.GroupKey("rbd", "g")
 
     let name: String
@@ -27,7 +29,7 @@ final class PlayedGateway {
     private(set) var state: MNVMeofGwMap.Gateway?
 
     private let monitor: Monitor
-    private let environment: SteppedEnvironment
+    private let sent: () -> Sent
     private let connection: ConnectionID
     private var sequence = UInt64(0)
     private var mapEpoch = UInt32(0)
@@ -35,10 +37,12 @@ final class PlayedGateway {
     private var reported: [String] = []
     private var heard: Int
 
-    init(_ name: String, number: UInt64, monitor: Monitor) throws {
+    /// - Parameter sent: the monitor's messages to its sessions, if a quorum has taken them from the environment.
+    init(_ name: String, number: UInt64, monitor: Monitor, sent: (() -> Sent)? = nil) throws {
         (self.name, self.monitor) = (name, monitor)
-        environment = try #require(monitor.environment as? SteppedEnvironment)
-        heard = environment.sent.count
+        let environment = try #require(monitor.environment as? SteppedEnvironment)
+        self.sent = sent ?? { environment.sent }
+        heard = self.sent().count
         connection = ConnectionID(number)
         let address = try #require(EntityAddressVector("v2:10.0.0.\(number):0/\(number)"))
         let session = Session(
@@ -58,10 +62,11 @@ final class PlayedGateway {
 
     /// Applies the maps that it was sent.
     func listen() {
-        for sent in environment.sent.dropFirst(heard) where sent.connection == connection {
-            if let map = sent.message.body as? MNVMeofGwMap { apply(map) }
+        let all = sent()
+        for one in all.dropFirst(heard) where one.connection == connection {
+            if let map = one.message.body as? MNVMeofGwMap { apply(map) }
         }
-        heard = environment.sent.count
+        heard = all.count
     }
 
     private func apply(_ map: MNVMeofGwMap) {

@@ -20,6 +20,7 @@ final class SteppedQuorum {
     var isolated: Int?
     /// The clocks of this rank stand still.
     var frozen: Int?
+    private let features: CephFeatures
     private var replaced: [Monitor] = []
     /// Selects further messages between monitors that are lost.
     var loses: (any CephMessage) -> Bool = { _ in false }
@@ -27,13 +28,15 @@ final class SteppedQuorum {
     private(set) var sent: [(message: MessageEnvelope, connection: ConnectionID)] = []
     /// The messages between monitors, including the lost ones.
     var peerMessages: [(message: MessageEnvelope, from: Int, to: Int)] = []
-    /// The connections below this number are the monitors' ranks.
-    private var nextConnection: UInt64 = 3
+    /// The connections 0 to 2 are the monitors' ranks, and tests may use the others below this number.
+    private var nextConnection: UInt64 = 1000
 
-    init(settings: [String: String]) throws {
+    init(settings: [String: String], release: CephRelease = .unknown) throws {
+        features = .all(of: max(release, .pacific))
         let names = ["a", "b", "c"]
         var map = MonMap()
         map.fsid = CephUUID(high: 1, low: 2)
+        map.minMonRelease = release
         for (name, own) in zip(names, addresses) { _ = map.add(MonInfo(name: name, publicAddresses: own)) }
         let keyring = "[mon.]\n\tkey = AQA2gwFrhBYdBRAA7zbzgBrGJdMSMhBgMuGtyA==\n\tcaps mon = \"allow *\"\n"
         for name in names {
@@ -53,10 +56,15 @@ final class SteppedQuorum {
 
     func advance(seconds: Int) throws {
         for _ in 0..<seconds * 4 {
-            for (rank, environment) in environments.enumerated() where rank != frozen {
-                try environment.advance(by: .milliseconds(250))
-            }
+            try advanceClocks()
             while try deliver() {}
+        }
+    }
+
+    /// Lets a quarter of a second pass, without delivering messages.
+    func advanceClocks() throws {
+        for (rank, environment) in environments.enumerated() where rank != frozen {
+            try environment.advance(by: .milliseconds(250))
         }
     }
 
@@ -94,15 +102,16 @@ final class SteppedQuorum {
     private func open(
         _ connection: ConnectionID, _ name: EntityName, _ own: EntityAddressVector, _ rank: Int
     ) -> Session {
-        let session = Session(connection: connection, name: name, addresses: own)
+        let session = Session(connection: connection, name: name, addresses: own, features: features)
         session.caps = .allowAll
         session.isAuthenticated = true
         monitors[rank].sessionOpened(session)
         return session
     }
 
+    /// Delivers the waiting messages, but not the replies to them.
     /// - Returns: whether any message was waiting.
-    private func deliver() throws -> Bool {
+    func deliver() throws -> Bool {
         var messages: [(message: MessageEnvelope, from: Int, to: Int)] = []
         for (rank, environment) in environments.enumerated() {
             try environment.completeWrites()
