@@ -90,6 +90,8 @@ struct FaultRun {
                 to: pool.name, pool.changes, snapshots: pool.hasSnapshots, seed: seed, pause: 0.05)
         }
         try cluster.clients.waitForWrites(3)
+        let concurrent = ConcurrentPools(on: cluster, seed: seed)
+        try concurrent.create(bystander: pools[0].name)
         try cluster.waitForClean()
         var changes = PlacementChanges(cluster, pools: pools.map(\.name), seed: seed)
         // Once OSDs fail, a write may wait for them, so the bystander is timed first.
@@ -111,7 +113,9 @@ struct FaultRun {
         }
         try faults.undo()
         for checker in checkers { try checker.finish() }
-        logEvent("\(Self.passed)\(seed): \(try finish(cluster)), the bystander waited up to \(longest) s")
+        let summary = try finish(cluster)
+        try concurrent.checkAndRemove()
+        logEvent("\(Self.passed)\(seed): \(summary), the bystander waited up to \(longest) s")
     }
 
     /// The prefix of the last line of a successful run.
