@@ -195,10 +195,10 @@ final class BusyCluster {
     /// Lets the cluster settle, and checks what its users have then.
     func finish() throws {
         let lastBusyEpoch = quorum.monitors.map(\.osdMap.epoch).max() ?? 0
+        try pass(seconds: max(secondsOfIsolation, 0) + 3, isCalm: true)
         for _ in 0..<20 where !quorum.monitors.allSatisfy({ $0.quorum.count == 3 && $0.isInQuorum }) {
             try pass(seconds: 2, isCalm: true)
         }
-        try pass(seconds: 3, isCalm: true)
         // An erasure coded PG needs all three OSDs, and the newest epoch is never trimmed.
         try run([RoundCommands.state("in", 0), #"{"prefix":"osd set","key":"noscrub"}"#])
         try run([#"{"prefix":"osd unset","key":"noscrub"}"#])

@@ -27,12 +27,15 @@ final class CommandClient {
                 data: ByteBuffer(string: command.input)))
     }
 
+    private var hadElection: Bool {
+        !start.wasComplete || quorum.monitors.map(\.electionEpoch) != start.electionEpochs
+    }
+
     /// Takes the reply if it has arrived.
     /// - Returns: the violation, if the command has waited for more than the epoch in progress and its own.
     func poll() -> String? {
         guard code == nil else { return nil }
         code = link.receive().compactMap { $0.body as? MMonCommandAck }.first?.result
-        let hadElection = !start.wasComplete || quorum.monitors.map(\.electionEpoch) != start.electionEpochs
         guard code == nil, command.joinsAnyEpoch, !hadElection, command.traces(link.monitor) == [false],
             link.monitor.osdMap.epoch >= start.osdEpoch + 3
         else { return nil }
@@ -45,9 +48,10 @@ final class CommandClient {
         return Set(traces).count > 1 ? "\(command.json) is committed in part: \(traces)" : nil
     }
 
-    /// - Returns: the violation, if an acknowledged change is missing, or a refused one has left a trace.
+    /// - Returns: the violation, if the reply or an acknowledged change is missing, or a refused change has left a trace.
     func checkReply(on monitor: Monitor) -> String? {
-        guard let code, command.traces(monitor).contains(code != 0) else { return nil }
+        guard let code else { return hadElection ? nil : "\(command.json) got no reply" }
+        guard command.traces(monitor).contains(code != 0) else { return nil }
         return "\(command.json) got \(code), and has the traces \(command.traces(monitor))"
     }
 }
