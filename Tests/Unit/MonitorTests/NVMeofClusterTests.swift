@@ -89,6 +89,21 @@ import Testing
         #expect(service.healthChecks().isEmpty)
     }
 
+    @Test func `while the osdmap is frozen, gateways get replies, and failovers wait`() throws {
+        try pass(30, [a, b])
+        let osd = Session(connection: ConnectionID(9), name: EntityName(.osd, 0))
+        monitor.services.osdMaps.storeGuard.notice(epoch: 1000, of: osd)
+        try pass(20, [b])
+        let heard = environment.sent.count
+        try pass(20, [b])
+        #expect(environment.sent[heard...].contains { $0.connection == ConnectionID(2) })
+        #expect(places == ["", "b"])
+        _ = try monitor.ask("config set", ["who": "mon", "name": "mon_osd_map_may_be_old", "value": "true"])
+        try pass(15, [b])
+        #expect(places == ["b", "b"])
+        #expect(try isBlocklisted("10.0.0.1:0/77"))
+    }
+
     @Test func `a tick that waits for the osdmap runs as soon as the osdmap is writeable`() throws {
         try pass(30, [a, b])
         let gatewayID = NVMeofService.GatewayID(group: PlayedGateway.key, name: "a")

@@ -6,14 +6,13 @@ package protocol WriteableService: AnyObject {
     var isWriteable: Bool { get }
 
     func whenWriteable(_ action: @escaping Waiters.Action)
-    /// Makes the current request wait until this service is writeable, or refuses it.
-    func mustBeWriteable() throws
     /// Proposes at the end of this turn, as one of the services that commit together or not at all.
     func proposeJointly()
 }
 
 extension WriteableService {
-    package func mustBeWriteable() throws { if !isWriteable { throw Retry.whenWriteable(self) } }
+    /// Makes the current request wait until this service is writeable.
+    func mustBeWriteable() throws(Retry) { if !isWriteable { throw .whenWriteable(self) } }
 
     /// Puts the pending states of two writeable services into one Paxos value. If either is discarded, both are.
     func proposeTogether(with other: any WriteableService) {

@@ -68,7 +68,7 @@ extension MDSMapService {
 
     /// Applies a beacon to the pending map.
     func prepare(_ beacon: MMDSBeacon, _ request: Request) throws -> RequestOutcome {
-        if mayFailDaemon(beacon) { try osdMaps.mustBeWriteable() }
+        if mayFailDaemon(beacon) { try osdMaps.mustAcceptChanges() }
         logCleared(beacon, request)
         pendingHealth[beacon.globalID] = beacon.health
         // An MDS that shuts down waits for this acknowledgement before it exits.

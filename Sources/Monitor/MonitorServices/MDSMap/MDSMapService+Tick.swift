@@ -33,7 +33,7 @@ extension MDSMapService {
             pending.modifyDaemon(info.globalID) { $0.laggySince = since }
             isChanged = true
         }
-        guard osdMaps.canBlocklist, hasRecentBeacon(at: now) else { return }
+        guard osdMaps.acceptsChanges, hasRecentBeacon(at: now) else { return }
         for info in silent { replaceSilent(info.globalID, &isChanged) }
     }
 
@@ -69,7 +69,7 @@ extension MDSMapService {
     /// Replaces MDS daemons that prefer another file system by standbys that prefer this one, one in each file system
     /// at a time.
     private func checkAffinity(_ isChanged: inout Bool) {
-        guard osdMaps.canBlocklist else { return }
+        guard osdMaps.acceptsChanges else { return }
         for fscid in pending.filesystems.keys {
             guard let filesystem = pending.filesystems[fscid], filesystem.mdsMap.isResizeable,
                 !filesystem.mdsMap.flags.contains(.notJoinable)

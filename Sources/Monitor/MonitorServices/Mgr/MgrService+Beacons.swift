@@ -16,7 +16,7 @@ extension MgrService {
         guard let beacon = request.message.body as? MMgrBeacon else { return .replied }
         let before = pending
         if beacon.name == pending.activeName && beacon.gid != pending.activeGID {
-            try osdMaps.mustBeWriteable()
+            try osdMaps.mustAcceptChanges()
             context.clusterLog(.info, "Active manager daemon \(beacon.name) restarted")
             dropActive()
         }

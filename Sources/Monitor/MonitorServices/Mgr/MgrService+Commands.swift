@@ -110,7 +110,7 @@ extension MgrService {
         let number = UInt64(who)
         let isActive = number.map { $0 == pending.activeGID } ?? (who == pending.activeName)
         if isActive && pending.activeGID != 0 {
-            try osdMaps.mustBeWriteable()
+            try osdMaps.mustAcceptChanges()
             dropActive()
         } else if let standby = pending.standbys.first(where: { gid, standby in
             number.map { $0 == gid } ?? (standby.name == who)
@@ -201,7 +201,7 @@ extension MgrService {
         }
         let isDown = try CommandArguments.parseBool(try call.arguments.required("val"))
         if isDown, pending.activeGID != 0 {
-            try osdMaps.mustBeWriteable()
+            try osdMaps.mustAcceptChanges()
             dropActive()
         }
         pending.isDown = isDown

@@ -24,7 +24,7 @@ extension MgrService {
         let before = pending
         for gid in silent where pending.standbys.contains(gid) { dropStandby(gid) }
         if silent.contains(pending.activeGID) {
-            if osdMaps.canBlocklist { replaceActive() } else { repeatTick(whenWriteable: osdMaps) }
+            if osdMaps.acceptsChanges { replaceActive() } else { repeatTick(whenWriteable: osdMaps) }
         } else if pending.activeGID == 0 {
             promoteStandby()
         }

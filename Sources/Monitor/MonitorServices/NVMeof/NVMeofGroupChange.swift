@@ -14,7 +14,7 @@ struct NVMeofGroupChange {
 
     /// Milliseconds since 1970.
     let now: UInt64
-    /// Whether failover is allowed. It is suspended during rolling restarts.
+    /// Whether failover is allowed. It is suspended during rolling restarts, and while the osdmap is frozen.
     var allowsFailover: Bool
     /// The gateways that became available too recently to get their own ANA groups.
     var delayedFailbacks: Set<String> = []

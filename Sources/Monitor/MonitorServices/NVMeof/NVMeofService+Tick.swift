@@ -45,7 +45,7 @@ extension NVMeofService {
     package func tick() {
         guard isWriteable, hasInitialState else { return }
         // A failover blocklists the gateway's clients.
-        guard osdMaps.canBlocklist else { return repeatTick(whenWriteable: osdMaps) }
+        guard osdMaps.isWriteable else { return repeatTick(whenWriteable: osdMaps) }
         let before = pending
         dropSilentGateways()
         for key in pending.groups.keys {

@@ -106,7 +106,8 @@ package final class NVMeofService: ServiceState, PaxosService {
             gateways: pending.groups[key]?.gateways ?? [:], timers: pending.timers[key]?.gateways ?? [:],
             disasters: pending.disasters[key] ?? [:],
             now: UInt64(now.seconds) * 1000 + UInt64(now.nanoseconds) / 1_000_000,
-            allowsFailover: failoversSuspendedUntil[key] ?? .zero <= environment.monotonicTime
+            allowsFailover: osdMaps.acceptsChanges
+                && failoversSuspendedUntil[key] ?? .zero <= environment.monotonicTime
         ) { [self] addresses in
             osdMaps.blocklist(
                 EntityAddressVector(addresses), until: now.advanced(by: Duration(seconds: seconds)),

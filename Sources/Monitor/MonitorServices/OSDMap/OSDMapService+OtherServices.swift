@@ -2,8 +2,11 @@ import CephEncoding
 
 /// The blocklist, for the services that fence their failed daemons.
 protocol OSDBlocklist: WriteableService {
-    /// Whether ``mustBeWriteable()`` would pass.
-    var canBlocklist: Bool { get }
+    /// Whether the osdmap is writeable, and not frozen because the store is outdated.
+    var acceptsChanges: Bool { get }
+
+    /// Makes the current request wait until the osdmap is writeable, and refuses it if the osdmap is frozen.
+    func mustAcceptChanges() throws
 
     /// Blocklists addresses in the same Paxos value as the pending state of `service`.
     /// - Returns: the epoch from which the addresses are blocklisted.
@@ -16,20 +19,22 @@ protocol OSDBlocklist: WriteableService {
 }
 
 extension OSDMapService: OSDBlocklist {
-    var canBlocklist: Bool { isWriteable && !storeGuard.isFrozen }
+    var acceptsChanges: Bool { isWriteable && !storeGuard.isFrozen }
 
-    package func mustBeWriteable() throws {
+    func mustAcceptChanges() throws {
         if let refusal = storeGuard.refusal { throw refusal }
-        if !isWriteable { throw Retry.whenWriteable(self) }
+        try mustBeWriteable()
     }
 
     /// For commands of other services that validate against the committed pools, and then change them.
     func mustHaveSettledPools() throws {
-        try mustBeWriteable()
+        try mustAcceptChanges()
         if pending.incremental.changesPools { throw drafts.nextRound() }
     }
 
-    func atomically<Value>(_ command: () throws -> Value) throws -> Value { try drafts.apply(command) }
+    func atomically<Value>(_ command: () throws -> Value) throws -> Value {
+        try drafts.apply(mayWait: false, command)
+    }
 
     /// Makes a change that any epoch can hold, and commits it together with the pending state of `service`.
     func add(with service: any WriteableService, _ edit: (inout OSDMapDraft) -> Void) {

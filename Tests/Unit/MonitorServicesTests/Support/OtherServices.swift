@@ -11,7 +11,7 @@ import NIOCore
 final class OtherServices: MonMapEditor, FileSystemPools {
     let name = "other"
     var isWriteable = true
-    var canBlocklist: Bool { isWriteable }
+    var acceptsChanges: Bool { isWriteable }
     var pending = MonMap()
     var committed = OSDMap()
     private(set) var changes: [String] = []
@@ -20,6 +20,7 @@ final class OtherServices: MonMapEditor, FileSystemPools {
     func proposeJointly() { changes.append("propose") }
     func isReadable(_ version: UInt64) -> Bool { true }
     func poolSum(_ pool: Int64) -> ObjectStatSum? { nil }
+    func mustAcceptChanges() throws { try mustBeWriteable() }
     func mustHaveSettledPools() throws { try mustBeWriteable() }
     func atomically<Value>(_ command: () throws -> Value) throws -> Value { try command() }
     func checkPools(of next: FSMap, before old: FSMap) {}

@@ -71,6 +71,13 @@ import Testing
         #expect(isReplaced)
     }
 
+    @Test func `a failover joins an epoch that admits no other change`() throws {
+        let epoch = cluster.monitor.osdMap.epoch
+        cluster.osdMaps.edit { draft, next in draft.requireOSDs(next.requireOSDRelease) }
+        #expect(try cluster.ask("mds fail", ["role_or_gid": "11"]).code == 0)
+        #expect(isReplaced && isFenced && cluster.monitor.osdMap.epoch == epoch + 1)
+    }
+
     @Test func `a refused file system command blocklists nobody`() throws {
         let fscid = try #require(cluster.service.pending.filesystems.keys.first)
         cluster.service.pending.roles[77] = fscid

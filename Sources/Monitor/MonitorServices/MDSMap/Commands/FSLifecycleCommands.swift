@@ -36,7 +36,7 @@ struct FSLifecycleCommands: MDSMapCommands {
     }
 
     private func fail(_ filesystem: Filesystem, _ call: CommandCall) throws -> RequestOutcome {
-        try osdMaps.mustBeWriteable()
+        try osdMaps.mustAcceptChanges()
         let gids = Array(filesystem.mdsMap.info.keys)
         try checkFailover(call, of: call.release >= .tentacle ? gids : nil)
         pending.modifyFilesystem(filesystem.fscid) { _ = $0.mdsMap.flags.insert(.notJoinable) }
@@ -58,7 +58,7 @@ struct FSLifecycleCommands: MDSMapCommands {
             throw CommandError(.noEntry, "Filesystem not found: '\(name)'")
         }
         try checkCapability(call, toChange: name, "Permission denied: '\(name)'")
-        try osdMaps.mustBeWriteable()
+        try osdMaps.mustAcceptChanges()
         return try remove(filesystem, call)
     }
 

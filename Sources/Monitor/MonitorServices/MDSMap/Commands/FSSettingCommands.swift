@@ -278,7 +278,7 @@ struct FSSettingCommands: MDSMapCommands {
             setting.change { $0.allow(.allowStandbyReplay) }
             return .done()
         }
-        try osdMaps.mustBeWriteable()
+        try osdMaps.mustAcceptChanges()
         let followers = setting.filesystem.mdsMap.info.values.filter { $0.state == .standbyReplay }
         for info in followers { service.failDaemon(info.globalID) }
         setting.change { $0.allow(.allowStandbyReplay, false) }

@@ -79,7 +79,7 @@ struct MDSWriteCommands: MDSMapCommands {
         guard sees(call, gid) else { throw CommandError(.invalid, unknown) }
         try checkCapability(call, toChangeDaemon: gid)
         try checkFailover(call, of: [gid])
-        try osdMaps.mustBeWriteable()
+        try osdMaps.mustAcceptChanges()
         service.failDaemon(gid)
         context.clusterLog(.info, "\(info.humanName) marked failed by \(call.session.authName)")
         return .done("failed mds gid \(gid)")

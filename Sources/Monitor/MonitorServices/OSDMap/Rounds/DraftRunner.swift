@@ -21,19 +21,22 @@ final class DraftRunner: OSDMapComponent {
         if let reply = result.immediateReply {
             guard holdsWithoutPendingChanges(reply, handler) else { throw nextRound() }
         } else if result.keepsDraft {
+            try checkAdmission()
             try keep()
         }
         return try result.get()
     }
 
     /// Makes a change that is no request of this service. Inside a handler, the handler's own draft must still be empty.
-    func apply<Value>(_ change: () throws -> Value) throws -> Value {
+    /// - Parameter mayWait: false if the change consists of calls of ``add(_:then:)``.
+    func apply<Value>(mayWait: Bool = true, _ change: () throws -> Value) throws -> Value {
         let outer = effects
         defer {
             close()
             effects = outer
         }
         let value = try attempt(change).get()
+        if mayWait { try checkAdmission() }
         try keep()
         return value
     }
@@ -67,8 +70,11 @@ final class DraftRunner: OSDMapComponent {
         }
     }
 
-    private func keep() throws {
+    private func checkAdmission() throws(Retry) {
         guard draft.isEmpty || pending.admits(draft) else { throw nextRound() }
+    }
+
+    private func keep() throws {
         for effect in effects ?? [] { try effect() }
         if !draft.isEmpty { service.add(draft) }
     }

@@ -2,8 +2,7 @@ import CephEncoding
 import CephPlacement
 import NIOCore
 
-/// The leader's next map, and the incremental that leads to it from the committed map. Only drafts change them, each in a time that
-/// does not depend on the number of earlier drafts.
+/// The leader's next map, and the incremental that leads to it from the committed map. Each draft is applied to both once.
 @dynamicMemberLookup
 struct PendingOSDMap {
     private let committed: OSDMap

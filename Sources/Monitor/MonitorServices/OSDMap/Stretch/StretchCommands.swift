@@ -47,7 +47,7 @@ final class StretchCommands {
         let bucket = try argument("dividing_bucket", "dividing bucket")
         try osdMaps.stretch.checkPoolsCanStretch(ruleName: rule)
         try checkSites(dividedBy: bucket, tiebreaker: tiebreaker)
-        try osdMaps.atomically {
+        try osdMaps.drafts.apply {
             try osdMaps.stretch.enableStretchMode(dividingBucket: bucket, ruleName: rule)
         }
         pending.disallowedLeaders.insert(tiebreaker)
@@ -70,7 +70,7 @@ final class StretchCommands {
             )
         }
         let rule = try call.arguments.string("crush_rule") ?? ""
-        try osdMaps.atomically { try osdMaps.stretch.disableStretchMode(ruleName: rule) }
+        try osdMaps.drafts.apply { try osdMaps.stretch.disableStretchMode(ruleName: rule) }
         pending.stretchModeEnabled = false
         pending.tiebreakerMonitor = ""
         pending.disallowedLeaders.removeAll()
