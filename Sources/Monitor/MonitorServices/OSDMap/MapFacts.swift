@@ -1,12 +1,13 @@
 import CephPlacement
 
-/// Counts and CRUSH locations that require a full scan of the OSD map. They are cached per map, because every failure
+/// An OSD map with the counts and CRUSH locations that require a full scan of it. They are cached, because every failure
 /// report and every session's configuration needs them.
 final class MapFacts {
-    let osds: Int
-    let up: Int
-    let inside: Int
-    private let map: OSDMap
+    /// A constant, so that a call of one of the map's methods needs no copy of the map.
+    let map: OSDMap
+    private(set) lazy var osds = map.osdCount
+    private(set) lazy var up = map.upOSDCount
+    private(set) lazy var inside = map.inOSDCount
     private var crush: CrushMap { map.crush }
     private(set) lazy var mapper = PGMapper(map)
     private(set) lazy var parents = CrushParents(crush)
@@ -16,10 +17,7 @@ final class MapFacts {
     private(set) lazy var typeNumbers = Dictionary(
         crush.typeNames.map { ($0.value, Int($0.key)) }, uniquingKeysWith: { first, _ in first })
 
-    init(_ map: OSDMap) {
-        (osds, up, inside) = (map.osdCount, map.upOSDCount, map.inOSDCount)
-        self.map = map
-    }
+    init(_ map: OSDMap) { self.map = map }
 
     /// The buckets above the item of that name, by type; empty if there is none.
     func location(ofItemNamed name: String) -> [String: String] {

@@ -14,10 +14,13 @@ import NIOCore
 /// The service holds the committed and the next map. Its components (``OSDMapComponent``) keep their
 /// own state, and the hooks delegate to them.
 package final class OSDMapService: ServiceState, PaxosService {
-    package internal(set) var committed = OSDMap() { didSet { knownFacts = nil } }
+    package internal(set) var committed: OSDMap {
+        _read { yield facts.map }
+        set { facts = MapFacts(newValue) }
+    }
+    private(set) var facts = MapFacts(OSDMap())
     /// The leader's next map, which only ``drafts`` change.
     private(set) var pending = PendingOSDMap(after: OSDMap(), fsid: .zero)
-    private var knownFacts: MapFacts?
     private var budget = EpochBudget()
 
     /// The features that each peer type needs in order to use the map.
@@ -76,12 +79,6 @@ package final class OSDMapService: ServiceState, PaxosService {
 
     package var settings: OSDMapSettings { OSDMapSettings(options: context.options) }
 
-    var facts: MapFacts {
-        let facts = knownFacts ?? MapFacts(committed)
-        knownFacts = facts
-        return facts
-    }
-
     package var storesFullVersions: Bool { true }
 
     package func forgetState() {
@@ -133,6 +130,8 @@ package final class OSDMapService: ServiceState, PaxosService {
     package func createInitial() throws {
         pending = PendingOSDMap(initial: try InitialOSDMap(service: self).make())
     }
+
+    func admits(_ draft: OSDMapDraft) -> Bool { pending.admits(draft) }
 
     func add(_ draft: OSDMapDraft) { pending.add(draft, at: environment.now) }
 

@@ -56,7 +56,7 @@ final class OSDMapPublisher: OSDMapComponent {
     /// The estimated cost of publishing a map. Every OSD that is up and every subscribed client must process it, and
     /// sending the incremental takes about a nanosecond per byte at 10 Gbit/s.
     var cost: Duration {
-        let osds = committed.upOSDCount
+        let osds = service.facts.up
         let clients = sessions.inOrder.count {
             $0.name.type != .osd && $0.subscriptions["osdmap"] != nil
         }

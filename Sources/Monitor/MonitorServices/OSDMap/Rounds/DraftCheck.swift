@@ -13,7 +13,9 @@ struct DraftCheck: OSDMapComponent {
     func run() throws {
         guard !draft.isEmpty else { return }
         do {
-            try next.checkOSDs(of: draft.incremental)
+            if draft.incremental.newMaxOSD >= 0 || !draft.incremental.changedOSDs.isEmpty {
+                try next.checkOSDs(of: draft.incremental)
+            }
             try checkEncoding()
         } catch {
             throw CommandError(.invalid, "the change cannot be stored: \(error)")
@@ -36,11 +38,13 @@ struct DraftCheck: OSDMapComponent {
     }
 
     private func checkReferences() throws {
-        let changes = draft.incremental
-        guard changes.changesPools || draft.crush != nil || !changes.oldErasureCodeProfiles.isEmpty else {
+        guard
+            draft.incremental.changesPools || draft.crush != nil
+                || !draft.incremental.oldErasureCodeProfiles.isEmpty
+        else {
             return
         }
-        let broken = next.poolReferences(brokenBy: changes, crush: draft.crush)
+        let broken = next.poolReferences(brokenBy: draft.incremental, crush: draft.crush)
         guard broken.isEmpty else {
             throw CommandError(
                 .invalid,

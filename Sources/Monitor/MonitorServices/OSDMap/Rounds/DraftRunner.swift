@@ -71,7 +71,7 @@ final class DraftRunner: OSDMapComponent {
     }
 
     private func checkAdmission() throws(Retry) {
-        guard draft.isEmpty || pending.admits(draft) else { throw nextRound() }
+        guard draft.isEmpty || service.admits(draft) else { throw nextRound() }
     }
 
     private func keep() throws {

@@ -10,9 +10,10 @@ struct EpochBudget {
         case failure, command, peering
 
         init(_ request: Request) {
-            switch request.message.body {
-            case is MOSDAlive, is MOSDPGTemp, is MOSDBoot, is MOSDBeacon, is MOSDPGCreated: self = .peering
-            case is MOSDFailure, is MOSDMarkMeDown, is MOSDMarkMeDead, is MOSDFull: self = .failure
+            switch request.message.body.messageType {
+            case MOSDAlive.type, MOSDPGTemp.type, MOSDBoot.type, MOSDBeacon.type, MOSDPGCreated.type:
+                self = .peering
+            case MOSDFailure.type, MOSDMarkMeDown.type, MOSDMarkMeDead.type, MOSDFull.type: self = .failure
             default: self = .command
             }
         }

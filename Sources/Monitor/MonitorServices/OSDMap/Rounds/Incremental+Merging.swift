@@ -15,7 +15,7 @@ extension OSDMap.Incremental {
         !convertsMap(old) && !later.convertsMap(next) && !(changeStretchMode && later.changeStretchMode)
             && later.changedOSDs.allSatisfy { canMerge(later, osd: $0, from: old, to: next) }
             && canMergePools(later, from: old) && canMergeBlocklists(later)
-            && !later.oldErasureCodeProfiles.contains(where: newErasureCodeProfiles.contains)
+            && !later.oldErasureCodeProfiles.contains { newErasureCodeProfiles.contains($0) }
     }
 
     /// Whether these changes convert or discard other parts of the map.
@@ -24,9 +24,19 @@ extension OSDMap.Incremental {
             || (0..<map.maxOSD).contains(newMaxOSD)
     }
 
-    private var changedOSDs: [Int32] {
-        newState.keys + newWeight.keys + newXInfo.keys + newUUID.keys + newLost.keys + newPrimaryAffinity.keys
-            + newUpClient.keys
+    /// The OSDs of which more than `up_thru` changes. An OSD may occur several times.
+    var changedOSDs: [Int32] {
+        var osds: [Int32] = []
+        // `keys` is not specialized outside its module, and every message of an OSD comes here.
+        func add<Value>(_ changes: CephMap<Int32, Value>) { for (osd, _) in changes { osds.append(osd) } }
+        add(newState)
+        add(newWeight)
+        add(newXInfo)
+        add(newUUID)
+        add(newLost)
+        add(newPrimaryAffinity)
+        add(newUpClient)
+        return osds
     }
 
     private func changes(osd: Int32) -> Bool {
@@ -47,6 +57,7 @@ extension OSDMap.Incremental {
     }
 
     private func canMergePools(_ later: Self, from old: OSDMap) -> Bool {
+        guard later.changesPools else { return true }
         let isNew = { (pool: Int64) in newPools.contains(pool) && !old.pools.contains(pool) }
         // Ceph's daemons add names before they remove the old ones, and would lose a name that passes to another pool.
         return !(later.newPools.keys + later.newPoolNames.keys).contains(where: isNew)
@@ -56,10 +67,10 @@ extension OSDMap.Incremental {
 
     /// An entry must be in at least one map, or the OSDs would never disconnect its client.
     private func canMergeBlocklists(_ later: Self) -> Bool {
-        !later.oldBlocklist.contains(where: newBlocklist.contains)
-            && !later.oldRangeBlocklist.contains(where: newRangeBlocklist.contains)
-            && !later.newBlocklist.keys.contains(where: oldBlocklist.contains)
-            && !later.newRangeBlocklist.keys.contains(where: oldRangeBlocklist.contains)
+        !later.oldBlocklist.contains { newBlocklist.contains($0) }
+            && !later.oldRangeBlocklist.contains { newRangeBlocklist.contains($0) }
+            && !later.newBlocklist.contains { oldBlocklist.contains($0.key) }
+            && !later.newRangeBlocklist.contains { oldRangeBlocklist.contains($0.key) }
     }
 
     /// Adds changes for which ``canMerge(_:from:to:)`` is true.

@@ -33,7 +33,8 @@ struct PendingOSDMap {
     }
 
     /// Whether one epoch can hold the pending changes followed by a draft.
-    func admits(_ draft: OSDMapDraft) -> Bool {
+    /// It is `mutating` only so that its caller does not copy both maps.
+    mutating func admits(_ draft: OSDMapDraft) -> Bool {
         isEmpty
             || admitsCrush(of: draft) && incremental.canMerge(draft.incremental, from: committed, to: next)
     }
