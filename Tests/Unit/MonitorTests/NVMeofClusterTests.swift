@@ -98,6 +98,7 @@ import Testing
         try pass(20, [b])
         #expect(environment.sent[heard...].contains { $0.connection == ConnectionID(2) })
         #expect(places == ["", "b"])
+        #expect(try monitor.ask("nvme-gw delete", Self.place("b")).code == -1)
         _ = try monitor.ask("config set", ["who": "mon", "name": "mon_osd_map_may_be_old", "value": "true"])
         try pass(15, [b])
         #expect(places == ["b", "b"])

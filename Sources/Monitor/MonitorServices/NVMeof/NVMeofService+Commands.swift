@@ -76,7 +76,7 @@ extension NVMeofService {
                     .notSupported, "Not all monitors support NVMe-oF gateways; please upgrade first!")
             }
             // Groups that move have their old clients blocklisted.
-            try service.osdMaps.mustBeWriteable()
+            try service.osdMaps.mustAcceptChanges()
             let before = service.pending
             do {
                 try service.osdMaps.atomically { try body(service, call, try key(call)) }
