@@ -67,8 +67,8 @@ public struct CephMap<Key: CephOrdered, Value> {
     @inlinable public var isEmpty: Bool { storage.isEmpty }
     // Closures, because a key path of a generic type is instantiated on every use, which takes longer than
     // traversing most maps.
-    public var keys: [Key] { storage.map { $0.key } }
-    public var values: [Value] { storage.map { $0.value } }
+    @inlinable public var keys: [Key] { storage.map { $0.key } }
+    @inlinable public var values: [Value] { storage.map { $0.value } }
 
     /// The index of the first key that is not before `key`.
     @inlinable public func lowerBound(_ key: Key) -> Int {

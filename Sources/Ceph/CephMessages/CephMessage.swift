@@ -23,13 +23,21 @@ package protocol CephMessage: Sendable {
     /// - Returns: the version that was encoded, and the oldest version that can decode it.
     func encodePayload(into encoder: inout CephEncoder) -> MessageVersion
 
+    /// The payload for a peer with these features. A message may return the bytes that it has encoded before.
+    func encodedPayload(features: CephFeatures) -> EncodedPayload
+
     /// The data segment; empty for most message types.
     var data: ByteBuffer { get set }
+
+    /// The version of the service's state that the sender has seen; 0 unless this is a ``PaxosServiceMessage``.
+    var serviceVersion: UInt64 { get }
 }
 
 extension CephMessage {
     package static var headVersion: UInt16 { 1 }
     package static var compatVersion: UInt16 { 1 }
+
+    package var serviceVersion: UInt64 { 0 }
 
     package var data: ByteBuffer {
         get { ByteBuffer() }
@@ -41,6 +49,9 @@ extension CephMessage {
         MessageVersion(version: headVersion, compatible: compatVersion)
     }
 }
+
+/// A message's front segment, and its versions.
+package typealias EncodedPayload = (front: ByteBuffer, version: MessageVersion)
 
 /// The versions in a message's header.
 package struct MessageVersion: Hashable, Sendable {

@@ -67,9 +67,12 @@ extension CephMessage {
         return withUnsafePointer(to: self) { UnsafeRawPointer($0).assumingMemoryBound(to: kind).pointee }
     }
 
-    /// The front segment for a peer with these features, and its versions.
-    package func encodedPayload(features: CephFeatures = .all) -> (front: ByteBuffer, version: MessageVersion)
-    {
+    /// The payload for a peer with all features.
+    package func encodedPayload() -> EncodedPayload { encodedPayload(features: .all) }
+
+    package func encodedPayload(features: CephFeatures) -> EncodedPayload { makePayload(features: features) }
+
+    func makePayload(features: CephFeatures) -> EncodedPayload {
         // Most messages fit in 512 bytes; reserving them avoids up to six reallocations.
         var encoder = CephEncoder(features: features, level: features.readableRelease, capacity: 512)
         let version = encodePayload(into: &encoder)

@@ -5,6 +5,10 @@ package protocol PaxosServiceMessage: CephMessage {
     var paxos: PaxosServiceHeader { get set }
 }
 
+extension PaxosServiceMessage {
+    package var serviceVersion: UInt64 { paxos.version }
+}
+
 /// The header that starts every ``PaxosServiceMessage``. On the wire: version u64, session_mon i16,
 /// session_mon_tid u64.
 package struct PaxosServiceHeader: Hashable, Sendable {

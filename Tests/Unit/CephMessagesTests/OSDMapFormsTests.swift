@@ -12,9 +12,9 @@ import Testing
             let bytes = ByteBuffer(integer: wanted.rawValue)
             let form = forms.form(for: wanted) {
                 count += 1
-                return ([:], [7: bytes])
+                return (bytes, MOSDMap.current)
             }
-            #expect(form.maps[7] == bytes)
+            #expect(form.front == bytes)
         }
         return count
     }
@@ -27,8 +27,8 @@ import Testing
 
     @Test func `the cache is bounded, and a retired message caches nothing`() {
         let forms = OSDMapForms()
-        let many = (1...5).map { CephFeatures(rawValue: $0) }
-        #expect(Self.made(many, in: forms) == 5)
+        let many = (1...6).map { CephFeatures(rawValue: $0) }
+        #expect(Self.made(many, in: forms) == 6)
         #expect(Self.made([many[4], many[1]], in: forms) == 0)
         #expect(Self.made([many[0]], in: forms) == 1)
         forms.retire()

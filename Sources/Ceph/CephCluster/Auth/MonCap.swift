@@ -80,13 +80,19 @@ extension MonCap: CephRecord {
         let text: String = try decoder.versioned(upTo: 4, named: "MonCap") { _, body in
             try body.decode("text")
         }
-        // A fast path: each forwarded request carries its sender's capability, which is usually `allow *`.
-        if text == Self.allowAll.text {
-            self = .allowAll
-        } else {
-            self.init(text: text, grants: (try? MonCap.parse(text)) ?? [])
-        }
+        self = Self.usual[text] ?? MonCap(parsingOrEmpty: text)
     }
+
+    private init(parsingOrEmpty text: String) {
+        self.init(text: text, grants: (try? MonCap.parse(text)) ?? [])
+    }
+
+    /// Each forwarded request carries its sender's capability, so the usual ones are parsed only once.
+    private static let usual = Dictionary(
+        uniqueKeysWithValues: [
+            "allow *", "allow profile osd", "profile osd", "allow profile mgr", "profile mgr",
+        ]
+        .map { ($0, MonCap(parsingOrEmpty: $0)) })
 
     public func encode(into encoder: inout CephEncoder) {
         encoder.versioned(4, compatible: 4) { $0.encode(text) }

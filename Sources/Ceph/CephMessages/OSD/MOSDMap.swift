@@ -23,7 +23,7 @@ package struct MOSDMap: CephMessage, Equatable {
     /// The snapshots, by pool, that were removed in epochs that the sender has trimmed. Ceph 14.2 fills this
     /// field; 16.2 leaves it empty and ignores it.
     package var gapRemovedSnaps: CephMap<Int64, SnapIntervalSet>
-    /// A cache of the maps as re-encoded for older peers, for a message that is sent to many peers.
+    /// A cache of the payloads, for a message that is sent to many peers and no longer changes.
     package var forms: OSDMapForms?
 
     package init(
@@ -70,6 +70,13 @@ extension MOSDMap {
         gapRemovedSnaps = version >= 4 ? try decoder.decode("gap_removed_snaps") : [:]
     }
 
+    package func encodedPayload(features: CephFeatures) -> EncodedPayload {
+        guard let forms else { return makePayload(features: features) }
+        // All peers that can read the maps as they are get the same bytes.
+        let key = Self.canRead(features, encodedWith: encodeFeatures) ? encodeFeatures : features
+        return forms.form(for: key) { makePayload(features: features) }
+    }
+
     package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         let features = encoder.features
         let version = Self.version(for: features, encodedWith: encodeFeatures)
@@ -78,9 +85,8 @@ extension MOSDMap {
             encoder.encode(incrementalMaps)
             encoder.encode(maps)
         } else {
-            let form = forms?.form(for: features) { older(features) } ?? older(features)
-            encoder.encode(form.incrementalMaps)
-            encoder.encode(form.maps)
+            encoder.encode(incrementalMaps.mapValues { Self.incremental($0, for: features) })
+            encoder.encode(maps.mapValues { Self.fullMap($0, for: features) })
         }
         if version.version >= 2 {
             encoder.integer(oldestMap)
@@ -88,14 +94,6 @@ extension MOSDMap {
         }
         if version.version >= 4 { encoder.encode(gapRemovedSnaps) }
         return version
-    }
-
-    /// Re-encodes the maps for a peer that lacks some of the features they were encoded with.
-    private func older(_ features: CephFeatures) -> OSDMapForms.Form {
-        (
-            incrementalMaps.mapValues { Self.incremental($0, for: features) },
-            maps.mapValues { Self.fullMap($0, for: features) }
-        )
     }
 
     /// Returns the message version: 1 for clients without `PGID64` or `PGPOOL3`, 2 for clients without

@@ -1,25 +1,22 @@
 import CephEncoding
-import NIOCore
 import Synchronization
 
-/// Caches a message's maps as re-encoded for older peers, such as kernel clients. While the message is the
-/// newest, its maps are re-encoded only once for each set of features.
+/// Caches the payloads of a map message that thousands of peers receive. While the message is the newest, it is encoded
+/// only once for current peers, and once for each set of features of older peers, such as kernel clients.
 package final class OSDMapForms: Sendable {
-    typealias Form = (incrementalMaps: CephMap<UInt32, ByteBuffer>, maps: CephMap<UInt32, ByteBuffer>)
-
     private struct State {
         var isRetired = false
         /// The cached encodings, oldest first.
-        var known: [(features: CephFeatures, form: Form)] = []
+        var known: [(features: CephFeatures, form: EncodedPayload)] = []
     }
 
     /// The cache is bounded because peers choose their own features, and maps are large.
-    private static let most = 4
+    private static let most = 5
     private let state = Mutex(State())
 
     package init() {}
 
-    func form(for features: CephFeatures, make: () -> Form) -> Form {
+    func form(for features: CephFeatures, make: () -> EncodedPayload) -> EncodedPayload {
         if let known = state.withLock({ $0.known.first { $0.features == features } }) { return known.form }
         // Encode outside the lock, so that peers with a cached encoding do not wait.
         let form = make()
@@ -32,6 +29,6 @@ package final class OSDMapForms: Sendable {
     }
 
     /// Empties and disables the cache, because no memory budget accounts for it. A peer that takes the
-    /// message later has the maps re-encoded again.
+    /// message later has it encoded again.
     package func retire() { state.withLock { $0 = State(isRetired: true) } }
 }

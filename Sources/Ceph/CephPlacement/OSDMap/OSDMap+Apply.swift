@@ -67,18 +67,21 @@ extension OSDMap {
     package func checkOSDs(of incremental: Incremental) throws(OSDMapApplyError) {
         guard incremental.newMaxOSD <= Self.osdLimit else { throw .tooManyOSDs(incremental.newMaxOSD) }
         let limit = incremental.newMaxOSD >= 0 ? incremental.newMaxOSD : osdNumbers.upperBound
-        let lists: [[Int32]] = [
-            incremental.newWeight.keys, incremental.newState.keys, incremental.newUpClient.keys,
-            incremental.newUpCluster.keys, incremental.newUpThru.keys, incremental.newLastCleanInterval.keys,
-            incremental.newLost.keys, incremental.newXInfo.keys, incremental.newUUID.keys,
-            incremental.newPrimaryAffinity.keys,
-        ]
-        for osds in lists {
+        func check<Value>(_ changes: CephMap<Int32, Value>) throws(OSDMapApplyError) {
             // The ids are sorted, so checking the first and last is enough.
-            for osd in [osds.first, osds.last].compactMap(\.self) where osd < 0 || osd >= limit {
-                throw .noSuchOSD(osd)
-            }
+            if let osd = changes.first?.key, osd < 0 || osd >= limit { throw .noSuchOSD(osd) }
+            if let osd = changes.last?.key, osd >= limit { throw .noSuchOSD(osd) }
         }
+        try check(incremental.newWeight)
+        try check(incremental.newState)
+        try check(incremental.newUpClient)
+        try check(incremental.newUpCluster)
+        try check(incremental.newUpThru)
+        try check(incremental.newLastCleanInterval)
+        try check(incremental.newLost)
+        try check(incremental.newXInfo)
+        try check(incremental.newUUID)
+        try check(incremental.newPrimaryAffinity)
     }
 
     private mutating func applyHead(_ incremental: Incremental) {

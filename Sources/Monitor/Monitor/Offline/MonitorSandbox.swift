@@ -135,7 +135,7 @@ package final class MonitorSandbox {
     package func boot(_ osds: [Int32]) throws {
         let service = monitor.services.osdMaps
         try commit {
-            service.changeUnasked {
+            service.changeWithoutRequest {
                 for osd in osds { OSDBootHandler(service: service).simulateBoot(of: osd) }
                 return true
             }
@@ -153,7 +153,7 @@ package final class MonitorSandbox {
         // The extra day outlasts the grace that laggy OSDs get.
         let interval = min(max(service.settings.downOutInterval, 0), 1 << 24) + 86400
         environment.now = environment.now.advanced(by: .seconds(interval))
-        try commit { service.changeUnasked { service.timeouts.markDownOSDsOut(after: .seconds(interval)) } }
+        try commit { service.changeWithoutRequest { service.timeouts.markDownOSDsOut(after: .seconds(interval)) } }
     }
 
     private func commit(_ change: () -> Void) throws {

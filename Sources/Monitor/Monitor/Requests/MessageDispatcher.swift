@@ -102,7 +102,7 @@ struct MessageDispatcher: MonitorComponent {
         for service in monitor.services.all where service.handles(request.message.body) {
             return monitor.gate.pass(
                 request, to: service,
-                version: (request.message.body as? any PaxosServiceMessage)?.paxos.version ?? 0,
+                version: request.message.body.serviceVersion,
                 read: { try service.preprocess(request) ? .replied : nil },
                 change: { try service.prepare(request) })
         }

@@ -23,7 +23,11 @@ extension AuthService {
     /// `AUTH_BAD_CAPS`: capabilities that cannot be parsed.
     private func badCaps(of keys: KeyServerData) -> HealthCheckMap {
         // Cached, because this runs on every tick and there may be thousands of keys.
-        if let checkedCaps, checkedCaps.secrets == keys.secrets { return checkedCaps.checks }
+        if let checkedCaps, checkedCaps.secrets == keys.secrets {
+            // With shared storage, the next comparison takes no time.
+            self.checkedCaps?.secrets = keys.secrets
+            return checkedCaps.checks
+        }
         var checks = HealthCheckMap()
         let problems = CapsValidation.problems(of: keys)
         if !problems.isEmpty {

@@ -1,3 +1,4 @@
+import CephEncoding
 import CephPlacement
 
 /// An OSD map with the counts and CRUSH locations that require a full scan of it. They are cached, because every failure
@@ -8,6 +9,9 @@ final class MapFacts {
     private(set) lazy var osds = map.osdCount
     private(set) lazy var up = map.upOSDCount
     private(set) lazy var inside = map.inOSDCount
+    /// The features that all up OSDs have.
+    private(set) lazy var featuresOfUpOSDs = CephFeatures(
+        rawValue: map.osdNumbers.filter(map.isUp).reduce(.max) { $0 & map.osdXInfos[Int($1)].features })
     private var crush: CrushMap { map.crush }
     private(set) lazy var mapper = PGMapper(map)
     private(set) lazy var parents = CrushParents(crush)
@@ -24,6 +28,13 @@ final class MapFacts {
         guard !name.isEmpty, let item = items[name] else { return [:] }
         return Dictionary(
             parents.location(of: item).map { ($0.type, $0.name) }, uniquingKeysWith: { _, last in last })
+    }
+
+    func isUp(_ osd: Int32) -> Bool { map.isUp(osd) }
+
+    func addresses(of osd: Int32) -> EntityAddressVector {
+        let all = map.clientAddresses
+        return all.indices.contains(Int(osd)) ? all[Int(osd)] : EntityAddressVector()
     }
 
     func className(of osd: Int32) -> String? { crush.className(of: osd) }

@@ -8,14 +8,14 @@ extension OSDMapService {
     private var osdMessages: OSDMessageHandler { OSDMessageHandler(service: self) }
     private var poolOps: PoolOpHandler { PoolOpHandler(service: self) }
 
+    private static let messageTypes: Set = [
+        MMonGetOSDMap.type, MOSDMarkMeDown.type, MOSDMarkMeDead.type, MOSDFull.type, MOSDFailure.type,
+        MOSDBoot.type, MOSDAlive.type, MOSDPGCreated.type, MOSDPGReadyToMerge.type, MOSDPGTemp.type,
+        MOSDBeacon.type, MPoolOp.type, MRemoveSnaps.type, MMonGetPurgedSnaps.type,
+    ]
+
     package func handles(_ message: any CephMessage) -> Bool {
-        switch message {
-        case is MMonGetOSDMap, is MOSDMarkMeDown, is MOSDMarkMeDead, is MOSDFull, is MOSDFailure, is MOSDBoot,
-            is MOSDAlive, is MOSDPGCreated, is MOSDPGReadyToMerge, is MOSDPGTemp, is MOSDBeacon, is MPoolOp,
-            is MRemoveSnaps, is MMonGetPurgedSnaps:
-            true
-        default: false
-        }
+        Self.messageTypes.contains(type(of: message).type)
     }
 
     /// Handles the requests that can be answered or ignored without a change.
@@ -72,14 +72,11 @@ extension OSDMapService {
 
     /// Whether a request comes from an OSD that is up in the map, and from its present process.
     func isFromUpOSD(_ request: Request) -> Bool {
-        guard let osd = sender(of: request), committed.isUp(osd) else { return false }
+        guard let osd = sender(of: request), facts.isUp(osd) else { return false }
         return addresses(of: osd).legacyEquals(request.session.addresses)
     }
 
-    func addresses(of osd: Int32) -> EntityAddressVector {
-        committed.clientAddresses.indices.contains(Int(osd))
-            ? committed.clientAddresses[Int(osd)] : EntityAddressVector()
-    }
+    func addresses(of osd: Int32) -> EntityAddressVector { facts.addresses(of: osd) }
 
     // MARK: Replies
 

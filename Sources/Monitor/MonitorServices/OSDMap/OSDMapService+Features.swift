@@ -1,5 +1,6 @@
 import CephCommands
 import CephEncoding
+import CephPlacement
 
 extension OSDMapService {
     /// Checks that the monitors, and all OSDs that are up, have these features
@@ -7,15 +8,23 @@ extension OSDMapService {
     func checkClusterFeatures(_ features: CephFeatures) throws {
         var lacking: [String] = []
         if !context.quorum.terms.features.contains(features) { lacking.append("the monitor cluster") }
-        let next = pending.next
-        for osd in next.osdNumbers where next.isUp(osd) {
-            let own = CephFeatures(rawValue: next.osdXInfos[Int(osd)].features)
-            if !own.contains(features) { lacking.append("osd.\(osd)") }
-        }
+        lacking += upOSDs(without: features).map { "osd.\($0)" }
         guard lacking.isEmpty else {
             throw CommandError(
                 .notSupported,
                 "features \(features.rawValue) unsupported by: \(lacking.joined(separator: ", "))")
         }
+    }
+
+    private func upOSDs(without features: CephFeatures) -> [Int32] {
+        func lacksThem(_ info: OSDXInfo) -> Bool { !CephFeatures(rawValue: info.features).contains(features) }
+        // The balancer sends thousands of commands, and each would scan all OSDs. Every boot writes an xinfo.
+        if facts.featuresOfUpOSDs.contains(features),
+            !pending.incremental.newXInfo.contains(where: { lacksThem($0.value) })
+        {
+            return []
+        }
+        let next = pending.next
+        return next.osdNumbers.filter { next.isUp($0) && lacksThem(next.osdXInfos[Int($0)]) }
     }
 }

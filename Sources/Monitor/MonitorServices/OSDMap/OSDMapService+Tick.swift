@@ -7,23 +7,23 @@ extension OSDMapService {
         guard isActive, isWriteable else { return }
         storeGuard.updateFreeze()
         guard !storeGuard.isFrozen else { return }
-        changeUnasked(stretch.reconcileSites)
-        changeUnasked(timeouts.markSilentOSDsDown)
-        changeUnasked(failures.checkFailures)
-        changeUnasked {
+        changeWithoutRequest(stretch.reconcileSites)
+        changeWithoutRequest(timeouts.markSilentOSDsDown)
+        changeWithoutRequest(failures.checkFailures)
+        changeWithoutRequest {
             try history.loadManifest()
             return try history.isPruneDue()
         }
-        changeUnasked { timeouts.markDownOSDsOut() }
-        changeUnasked(BlocklistCommands(service: self).expireEntries)
-        changeUnasked { try snapshots.takePurgedSnaps(dependencies.digest().purgedSnaps) }
-        changeUnasked(PoolQuotas(service: self).updateQuotaFlags)
+        changeWithoutRequest { timeouts.markDownOSDsOut() }
+        changeWithoutRequest(BlocklistCommands(service: self).expireEntries)
+        changeWithoutRequest { try snapshots.takePurgedSnaps(dependencies.digest().purgedSnaps) }
+        changeWithoutRequest(PoolQuotas(service: self).updateQuotaFlags)
         if !pending.newPGTemp.isEmpty { proposeNow() }
     }
 
     /// Makes a change that no request has asked for. If it must wait for the next round, the tick runs again then.
     /// - Parameter change: returns whether a proposal is needed.
-    package func changeUnasked(_ change: () throws -> Bool) {
+    package func changeWithoutRequest(_ change: () throws -> Bool) {
         do {
             if try drafts.apply(change) { proposeNow() }
         } catch is Retry {

@@ -213,8 +213,8 @@ package final class OSDMapService: ServiceState, PaxosService {
         if context.quorum.isLeader { context.clusterLog(.debug, "osdmap \(committed.onelineSummary)") }
         sites.endSessionsFromOtherSites()
         guard context.quorum.isLeader, isWriteable, !storeGuard.isFrozen else { return }
-        changeUnasked(priorityUpgrade.convertRecoveryPriorities)
-        changeUnasked(stretch.reconcileSites)
+        changeWithoutRequest(priorityUpgrade.convertRecoveryPriorities)
+        changeWithoutRequest(stretch.reconcileSites)
     }
 
     package func tickAsMember() { failures.resubmitReports() }

@@ -250,7 +250,7 @@ import Testing
         try cluster.beacon(first, .boot, name: "m")
         cluster.environment.holdsWrites = true
         let osdMaps = cluster.osdMaps
-        cluster.monitor.turn { osdMaps.changeUnasked { true } }
+        cluster.monitor.turn { osdMaps.changeWithoutRequest { true } }
         #expect(!osdMaps.isWriteable)
         try cluster.beacon(second, .boot, name: "m")
         #expect(cluster.service.pending.roles[11] != nil)

@@ -17,7 +17,7 @@ import Testing
         for snaps in [[3], [2, 4]] as [[UInt64]] {
             var purged = SnapIntervalSet()
             for snap in snaps { purged.insert(snap) }
-            service.changeUnasked { try service.snapshots.takePurgedSnaps([pool: purged]) }
+            service.changeWithoutRequest { try service.snapshots.takePurgedSnaps([pool: purged]) }
             try world.environment.advance(by: .seconds(1))
         }
         let range = try service.snapshots.purgedRange(pool, holding: 2)
@@ -33,7 +33,7 @@ import Testing
             var purged = SnapIntervalSet()
             purged.insert(snap)
             if snap == 2 { service.snapshots.noteUnused(4, in: 1) }
-            service.changeUnasked { try service.snapshots.takePurgedSnaps([1: purged]) }
+            service.changeWithoutRequest { try service.snapshots.takePurgedSnaps([1: purged]) }
             try world.environment.advance(by: .seconds(1))
         }
         let range = try service.snapshots.purgedRange(1, holding: 2)

@@ -13,12 +13,12 @@ struct DraftCheck: OSDMapComponent {
     func run() throws {
         guard !draft.isEmpty else { return }
         do {
-            if draft.incremental.newMaxOSD >= 0 || !draft.incremental.changedOSDs.isEmpty {
-                try next.checkOSDs(of: draft.incremental)
-            }
+            try next.checkOSDs(of: draft.incremental)
             try checkEncoding()
+        } catch OSDMapApplyError.noSuchOSD(let osd) {
+            throw CommandError(.invalid, "osd.\(osd) is beyond max_osd; 'ceph osd ls' lists the OSDs")
         } catch {
-            throw CommandError(.invalid, "the change cannot be stored: \(error)")
+            throw CommandError(.invalid, "the change cannot be stored: \(error); check the arguments")
         }
         try checkReferences()
     }

@@ -26,17 +26,10 @@ extension OSDMap.Incremental {
 
     /// The OSDs of which more than `up_thru` changes. An OSD may occur several times.
     var changedOSDs: [Int32] {
-        var osds: [Int32] = []
-        // `keys` is not specialized outside its module, and every message of an OSD comes here.
-        func add<Value>(_ changes: CephMap<Int32, Value>) { for (osd, _) in changes { osds.append(osd) } }
-        add(newState)
-        add(newWeight)
-        add(newXInfo)
-        add(newUUID)
-        add(newLost)
-        add(newPrimaryAffinity)
-        add(newUpClient)
-        return osds
+        [
+            newState.keys, newWeight.keys, newXInfo.keys, newUUID.keys, newLost.keys, newPrimaryAffinity.keys,
+            newUpClient.keys,
+        ].flatMap(\.self)
     }
 
     private func changes(osd: Int32) -> Bool {
