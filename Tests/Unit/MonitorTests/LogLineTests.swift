@@ -47,7 +47,7 @@ import Testing
         message.command = [#"{"prefix": "osd pool create", "pool": "POOL1"}"#]
         #expect(
             MessageEnvelope(message).logged
-                == #"mon_command([{"prefix": "osd pool create", "pool": "POOL1"}] v 0)"#)
+                == #"mon_command({"prefix": "osd pool create", "pool": "POOL1"} v 0)"#)
         message.command = [#"{"prefix": "config-key set", "key": "a", "val": "b"}"#]
         #expect(MessageEnvelope(message).logged == "mon_command([{prefix=config-key set, …}] v 0)")
         #expect(MessageEnvelope(MMonSubscribe()).logged == "MMonSubscribe")
@@ -67,6 +67,19 @@ import Testing
             #expect(environment.lines.contains { $0.contains(part) }, "\(part)")
         }
         #expect(!environment.lines.contains { $0.contains("secret") })
+    }
+
+    @Test(arguments: [(CephRelease.reef, #"cmd=[{"prefix": "fsid"}]: dispatch"#), (.tentacle, #"cmd={"prefix": "fsid"} : dispatch"#)])
+    func `an audit line has the format of the cluster's release`(release: CephRelease, ending: String) throws {
+        let (monitor, environment) = try TestEnvironment.newCluster(release: release)
+        let session = Session(connection: ConnectionID(11), name: EntityName(.client, 11))
+        session.caps = .allowAll
+        session.isAuthenticated = true
+        monitor.sessionOpened(session)
+        let command = MMonCommand(fsid: monitor.monmap.fsid, command: [#"{"prefix": "fsid"}"#])
+        monitor.receive(MessageEnvelope(command, tid: 1), on: session.connection)
+        try environment.advance(by: .seconds(10))
+        #expect(environment.clusterLog.contains { $0.message.hasSuffix(ending) })
     }
 
     /// Health probes run every few seconds, and must not cost a log commit each time.

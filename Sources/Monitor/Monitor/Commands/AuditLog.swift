@@ -12,9 +12,11 @@ struct AuditLog: MonitorComponent {
     func record(_ request: Request, _ command: Command, _ what: String) {
         guard !command.mayHoldSecrets, let given = request.givenCommand else { return }
         let changes = !command.needs.isDisjoint(with: [.write, .execute])
+        // Ceph 20.2 prints a space after each element instead of brackets, except in the `finished` line.
+        let words = monitor.release >= .tentacle ? "\(given.shortened) " : given.bracketed
         monitor.clusterLog(
             changes ? .info : .debug, channel: LogChannel.audit,
-            "\(request.session.auditPrefix)cmd=\(given.bracketed): \(what)")
+            "\(request.session.auditPrefix)cmd=\(words): \(what)")
     }
 
     /// Writes the audit line for a command whose change is committed. For a command that may hold secrets, the line
@@ -43,7 +45,7 @@ struct AuditLog: MonitorComponent {
         let name = stage == .dispatch ? "'\(prefix)'" : prefix
         monitor.clusterLog(
             reads ? .debug : .info, channel: LogChannel.audit, canWait: reads,
-            "from='admin socket' entity='admin socket' cmd=\(name) args=\(values.bracketed): \(stage)")
+            "from='admin socket' entity='admin socket' cmd=\(name) args=[\(values.shortened)]: \(stage)")
     }
 }
 
@@ -63,16 +65,16 @@ extension Request {
 }
 
 extension String {
-    /// The text in brackets, truncated if long, because a log line is rewritten with every summary.
-    fileprivate var bracketed: String {
+    /// The text, truncated if long, because a log line is rewritten with every summary.
+    fileprivate var shortened: String {
         let (length, limit) = (cephByteCount, 4096)
-        guard length > limit else { return "[\(self)]" }
-        return "[\(bytePrefix(limit))… (\(length) bytes in all)]"
+        return length > limit ? "\(bytePrefix(limit))… (\(length) bytes in all)" : self
     }
 }
 
 extension MMonCommand {
-    fileprivate var bracketed: String { command.joined(separator: ",").bracketed }
+    fileprivate var shortened: String { command.joined(separator: " ").shortened }
+    fileprivate var bracketed: String { "[\(command.joined(separator: ",").shortened)]" }
 }
 
 extension Command {
@@ -88,7 +90,7 @@ extension MessageEnvelope {
     package var logged: String {
         guard let message = body as? MMonCommand else { return "\(type(of: body))" }
         let prefix = (try? CommandArguments(json: message.command, longest: .max))?.prefix ?? ""
-        let words = Command.withSecrets.contains(prefix) ? "[{prefix=\(prefix), …}]" : message.bracketed
+        let words = Command.withSecrets.contains(prefix) ? "[{prefix=\(prefix), …}]" : message.shortened
         return "mon_command(\(words) v \(message.paxos.version))"
     }
 }
