@@ -75,8 +75,14 @@ struct ClusterOptions: ParsableArguments {
     func measure(_ path: String, _ group: any EventLoopGroup) async throws -> [BenchResult] {
         let cluster = try await credentials.target(path, group)
         let target = atLeader ? try await QuorumTargets(cluster, group).leader : cluster
+        return try await KeyCleanup.around(target, group) { try await runLoads(on: target, group) }
+    }
+
+    private func runLoads(on target: MonClientConfiguration, _ group: any EventLoopGroup) async throws
+        -> [BenchResult]
+    {
         var results: [BenchResult] = []
-        for number in numbers {
+        for number in numbers where !DeferredStop.isPending {
             var clients: [MonClient] = []
             for _ in 0..<number { clients.append(try await MonClient.connected(target, group)) }
             // Warm up, so that cold caches do not affect the result.
@@ -88,7 +94,6 @@ struct ClusterOptions: ParsableArguments {
             results += try await Visitors(visitors, of: target, group).during { try await load.run(ready) }
             for client in clients { await client.shutdown() }
         }
-        try await KeyCleanup.run(target, group)
         return results
     }
 
@@ -103,6 +108,26 @@ enum BenchFormat: String, ExpressibleByArgument, CaseIterable { case plain, json
 
 /// Removes the keys that the benchmark has written.
 enum KeyCleanup {
+    /// Removes the keys of a killed run before `body`, and its own keys afterwards, also after an error or Ctrl-C.
+    static func around<Value>(
+        _ target: MonClientConfiguration, _ group: any EventLoopGroup, _ body: () async throws -> Value
+    ) async throws -> Value {
+        try await run(target, group)
+        let stop = DeferredStop()
+        defer { stop.end() }
+        do {
+            let value = try await body()
+            if DeferredStop.isPending {
+                Terminal.note("monbench: interrupted; removing the keys under monbench/")
+            }
+            try await run(target, group)
+            return value
+        } catch {
+            try? await run(target, group)
+            throw error
+        }
+    }
+
     static func run(_ target: MonClientConfiguration, _ group: any EventLoopGroup) async throws {
         let client = try await MonClient.connected(target, group)
         let listed = try await client.command(#"{"prefix":"config-key ls","format":"json"}"#)
@@ -124,7 +149,7 @@ struct ClusterBench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "cluster", abstract: "Benchmarks running monitors (swift-ceph-mon or ceph-mon).",
         discussion: """
-            Writes config keys under monbench/, and removes them at the end.
+            Writes config keys under monbench/. Removes all keys there at the start and at the end, also after Ctrl-C.
 
               monbench cluster
               monbench cluster /etc/ceph/ceph.conf --clients 1,8,64 --commands 20000 --reads 50 -f json

@@ -1,6 +1,7 @@
 import Messenger
 import NIOConcurrencyHelpers
 import NIOCore
+import SystemSupport
 
 /// A closed-loop load: each client has its own connection, and waits for a reply before it sends the next command.
 final class ClusterLoad: Sendable {
@@ -59,7 +60,7 @@ final class ClusterLoad: Sendable {
     private func next(_ number: Int, _ client: MonClient, _ done: CheckedContinuation<Void, Never>) {
         let turn = state.withLockedValue { state -> Int? in
             let isOver = state.end.map { ContinuousClock.now >= $0 } ?? (state.remaining == 0)
-            guard !isOver, state.failure == nil else { return nil }
+            guard !isOver, state.failure == nil, !DeferredStop.isPending else { return nil }
             state.remaining -= 1
             return state.remaining
         }

@@ -45,6 +45,10 @@ struct StoreBench: ParsableCommand {
     var format = BenchFormat.plain
 
     func validate() throws {
+        guard FileSystem.isDirectory(folder) else {
+            throw ValidationError(
+                "--directory \(folder): not a directory; give an existing one on the disk to measure")
+        }
         guard !numbers.isEmpty, numbers.allSatisfy({ (1...64).contains($0) }) else {
             throw ValidationError("--proposers takes numbers from 1 to 64, such as 1,8,32")
         }
@@ -73,7 +77,7 @@ struct StoreBench: ParsableCommand {
 
     func run() throws {
         let scratch = "\(folder)/monbench-\(UUID().uuidString)"
-        try FileSystem.makeDirectories(scratch)
+        try FileSystem.makeDirectory(scratch, mode: 0o700)
         defer { try? FileSystem.removeTree(scratch) }
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         defer { try? group.syncShutdownGracefully() }

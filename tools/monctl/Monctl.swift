@@ -100,6 +100,10 @@ struct Monctl: AsyncParsableCommand {
     }
 }
 
+extension DeferredStop: StopDeferral {
+    package var isRequested: Bool { Self.isPending }
+}
+
 extension ClientCallbacks {
     /// Prints messages on stderr, and defers stop signals during a full copy.
     static let standard = ClientCallbacks(report: { Terminal.note($0) }, deferStop: { DeferredStop() })

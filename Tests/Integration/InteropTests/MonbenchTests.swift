@@ -47,6 +47,30 @@ struct MonbenchTests {
         #expect(try Program.run(Program.built("monbench"), arguments).errorText.contains("already has OSDs"))
     }
 
+    @Test func `a run that is interrupted removes its keys`() throws {
+        let cluster = try OwnCluster()
+        let script = """
+            set -m
+            $0 cluster $2 --clients 4 --seconds 100 & bench=$!
+            until $1 -c $2 config-key exists monbench/0/1; do sleep 0.2; done
+            kill -INT $bench; wait $bench
+            """
+        let run = try Program.run(
+            "bash",
+            ["-c", script, Program.built("monbench"), Program.built("monctl"), cluster.configuration],
+            limit: 90)
+        #expect(run.status == 130, "\(run.errorText)")
+        #expect(try !cluster.ceph("config-key", "ls").text.contains("monbench/"))
+    }
+
+    @Test func `a mistyped directory is refused, and not created`() throws {
+        let scratch = try TemporaryDirectory()
+        let run = try Program.run(
+            Program.built("monbench"), ["store", "--directory", "\(scratch.path)/typo"])
+        #expect(run.status == 64 && run.errorText.contains("not a directory"))
+        #expect(try FileManager.default.contentsOfDirectory(atPath: scratch.path).isEmpty)
+    }
+
     @Test func `the JSON of a run has the keys that scripts read`() throws {
         let run = try #require(runs(["store", "--commits", "10", "--proposers", "1"]).first)
         let keys = "commits max_ms mean_ms name p50_ms p90_ms p999_ms p99_ms per_second proposers"
