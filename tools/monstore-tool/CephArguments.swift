@@ -43,7 +43,9 @@ struct CephArguments {
         }
         let commands = Set(MonstoreTool.commandNames + ["help"])
         // The engine argument is dropped, because the store's files identify the engine.
-        if words.count >= 3, Self.engines.contains(words[0]), commands.contains(words[2]) {
+        if words.count >= 3, Self.engines.contains(words[0]),
+            commands.contains(words[2]) || !commands.contains(words[1])
+        {
             words.removeFirst()
         }
         if words.count >= 2, !commands.contains(words[0]), commands.contains(words[1]) {

@@ -1,9 +1,8 @@
 import ArgumentParser
 import CephCommon
 import CephEncoding
-import CephTypes
 import MonitorStore
-import NIOCore
+import SystemSupport
 
 /// `dump-paxos`: prints the transactions in the Paxos log.
 struct DumpPaxos: ParsableCommand {
@@ -38,6 +37,7 @@ struct DumpPaxos: ParsableCommand {
 
     func run() throws {
         let reader = try store.openForReading()
+        try noteMissingVersions(in: reader)
         var output = Output()
         if let style = format.style {
             try write(style, from: reader, to: &output)
@@ -56,6 +56,16 @@ struct DumpPaxos: ParsableCommand {
             try output.line("dumped \(next) paxos versions")
         }
         try output.finish()
+    }
+
+    private func noteMissingVersions(in reader: any KeyValueReader) throws {
+        guard let asked = start ?? (end == .max ? nil : end),
+            let first = try reader.version("paxos", "first_committed"),
+            let newest = try reader.version("paxos", "last_committed"), asked < first || start ?? 0 > newest
+        else { return }
+        Terminal.note(
+            "version \(asked) \(asked < first ? "has been trimmed" : "is not committed"): the log has versions \(first) to "
+                + "\(newest); try --start \(first)")
     }
 
     private func write(_ style: CephFormatter.Style, from reader: any KeyValueReader, to output: inout Output)
@@ -120,24 +130,14 @@ struct DecodedTransaction: CephDumpable {
                 list.object("op") { item in
                     item.int("op_num", number)
                     operation.dump(to: &item)
-                    if case .put(let key, let value) = operation { Self.dump(value, of: key, to: &item) }
+                    // A transaction inside a transaction is not decoded, because corrupt data could nest without end.
+                    if case .put(let key, let value) = operation, !DecodedValue.isPaxosVersion(key) {
+                        DecodedValue.dump(value, of: key, to: &item)
+                    }
                 }
             }
         }
         formatter.int("num_keys", transaction.keyCount)
         formatter.int("num_bytes", transaction.byteCount)
-    }
-
-    /// Dumps a decoded value. A decoding error is printed in its place, and the output continues.
-    static func dump(_ value: ByteBuffer, of key: StoreKey, to formatter: inout CephFormatter) {
-        do {
-            guard let record = try StoredValues.decode(value, prefix: key.prefix, key: key.key) else {
-                return
-            }
-            formatter.string("record", type(of: record).cephTypeName)
-            formatter.dump("value", record)
-        } catch {
-            formatter.string("error", "\(error)")
-        }
     }
 }

@@ -24,7 +24,9 @@ struct Get: ParsableCommand {
     var version: UInt64?
     @Option(name: .shortAndLong, help: "file to write to (default: standard output)")
     var out: String?
-    @Flag(name: .shortAndLong, help: "print the map as text, as Ceph's tools do")
+    @Flag(
+        name: .shortAndLong,
+        help: "print the map as text, as Ceph's tools do, or the key's value as a decoded record")
     var readable = false
     @OptionGroup var format: FormatOption
 
@@ -127,13 +129,15 @@ struct Get: ParsableCommand {
                     $0.string("key", key)
                     $0.int("size", value.readableBytes)
                     $0.string("value", Hexadecimal.string(value.readableBytesView))
+                    if readable {
+                        $0.object("decoded") { DecodedValue.dump(value, of: StoreKey(prefix, key), to: &$0) }
+                    }
                 }
             }
         } else {
             try output.line("\(KeyName(prefix, key))\(value == nil ? " does not exist" : "")")
-            if out == nil, let value {
-                try value.withUnsafeReadableBytes { try HexDump.write($0, to: &output) }
-                try output.write("\n")
+            if out == nil || readable, let value {
+                try value.withUnsafeReadableBytes { try write($0, of: StoreKey(prefix, key), to: &output) }
             }
         }
         try output.finish()
@@ -143,6 +147,16 @@ struct Get: ParsableCommand {
             try file.write(value.readableBytesView)
             try file.finish()
         }
+    }
+
+    private func write(_ value: UnsafeRawBufferPointer, of key: StoreKey, to output: inout Output) throws {
+        if readable, try DecodedValue.write(value, of: key, to: &output) { return }
+        if readable, !DecodedValue.isKnown(key) {
+            Terminal.note(
+                "no record type is known for \(KeyName(key.prefix, key.key)), so its bytes are shown")
+        }
+        try HexDump.write(value, to: &output)
+        try output.write("\n")
     }
 }
 

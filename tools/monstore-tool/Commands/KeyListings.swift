@@ -1,7 +1,6 @@
 import ArgumentParser
 import CephCommon
 import CephEncoding
-import CephTypes
 import MonitorStore
 import NIOCore
 
@@ -150,9 +149,11 @@ struct KeyListing {
                 try output.write("\t\(Self.crc(prefix, key, value, seed: 0))")
             }
             try output.write("\n")
-            if fields.contains(.record), let text = try Self.decoded(prefix, key, value, &output) {
-                try output.write(text)
-            } else if fields.contains(.value) {
+            let isDecoded =
+                try fields.contains(.record)
+                && DecodedValue.write(
+                    value, of: StoreKey(String(cephBytes: prefix), String(cephBytes: key)), to: &output)
+            if !isDecoded, fields.contains(.value) {
                 try HexDump.write(value, to: &output)
                 try output.write("\n")
             }
@@ -172,9 +173,8 @@ struct KeyListing {
                     item.int("size", value.count)
                     if fields.contains(.crc) { item.int("crc", Self.crc(prefix, key, value, seed: 0)) }
                     let name = StoreKey(String(cephBytes: prefix), String(cephBytes: key))
-                    if fields.contains(.record), StoredValues.type(prefix: name.prefix, key: name.key) != nil
-                    {
-                        DecodedTransaction.dump(ByteBuffer(bytes: value), of: name, to: &item)
+                    if fields.contains(.record), DecodedValue.isKnown(name) {
+                        DecodedValue.dump(ByteBuffer(bytes: value), of: name, to: &item)
                     } else if fields.contains(.value) {
                         item.string("value", Hexadecimal.string(value))
                     }
@@ -185,25 +185,6 @@ struct KeyListing {
         }
         try output.write(formatter.drain())
         if style != .jsonPretty { try output.line("") }
-    }
-
-    /// A value's type and contents; nil if it has no known type, or after a line that says why it cannot be decoded.
-    private static func decoded(
-        _ prefix: UnsafeRawBufferPointer, _ key: UnsafeRawBufferPointer, _ value: UnsafeRawBufferPointer,
-        _ output: inout Output
-    ) throws -> String? {
-        let record: (any CephRecord)?
-        do {
-            record = try StoredValues.decode(
-                ByteBuffer(bytes: value), prefix: String(cephBytes: prefix), key: String(cephBytes: key))
-        } catch {
-            try output.line("cannot decode: \(error)")
-            return nil
-        }
-        guard let record else { return nil }
-        var formatter = CephFormatter.strict(.jsonPretty)
-        formatter.dump("value", record)
-        return "\(type(of: record).cephTypeName) \(formatter.text)\n"
     }
 
     private static func crc(
