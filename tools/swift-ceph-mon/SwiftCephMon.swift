@@ -14,7 +14,12 @@ struct SwiftCephMon {
         case .ready(let job):
             // A higher priority, which a task of the main thread has by default, is not for a user like ceph: each thread
             // would complain of it on standard error.
-            Task.detached(priority: .medium) { exit(await Launcher.run(job)) }
+            Task.detached(priority: .medium) {
+                let status = await Launcher.run(job)
+                fflush(nil)
+                // `exit` would run RocksDB's destructors, which wait for a compaction in progress.
+                _exit(status)
+            }
             // `dispatchMain` would exit this thread, for which a static program first sorts all its unwind tables.
             while true { pause() }
         }

@@ -33,17 +33,27 @@ extension DatabaseStore {
     }
 
     /// The bytes outside a range that its compaction may rewrite, because they share tables with it.
-    ///
-    /// LevelDB refuses all writes after a failed compaction, so it needs this estimate: the two top levels, whose tables span all
-    /// keys, and the largest overlap that it allows a deeper table, at both ends. A RocksDB compaction stops safely instead.
     private var rewrittenNeighbors: UInt64 {
-        guard counters.engine == .leveldb else { return 0 }
-        // After three lines of headings, each row has a level, its number of tables, and its size in MiB.
-        let rows = (property("leveldb.stats") ?? "").byteLines.dropFirst(3).map { $0.split(separator: " ") }
-        let top = rows.filter { $0.count > 2 && ["0", "1"].contains($0[0]) }.reduce(0) {
-            $0 + (UInt64($1[2]) ?? 0) + 1
+        switch counters.engine {
+        case .leveldb:
+            // LevelDB refuses all writes after a failed compaction, so it needs an estimate: the two top levels, whose tables
+            // span all keys, and the largest overlap that it allows a deeper table, at both ends.
+            return levels(in: "leveldb.stats").filter { $0.number < 2 }.reduce(2 * 25 << 20) { $0 + $1.size }
+        case .rocksdb:
+            // A RocksDB compaction stops safely, but each attempt first adds a table to level 0. Four tables there mean that
+            // the engine's own compaction is overdue, so further attempts need space for its input.
+            let levels = levels(in: "rocksdb.levelstats").filter { $0.tables > 0 }
+            guard let top = levels.first, top.number == 0, top.tables >= 4 else { return 0 }
+            return levels.prefix(2).reduce(0) { $0 + $1.size }
         }
-        return (top + 2 * 25) << 20
+    }
+
+    /// Reads a property whose rows begin with a level, its number of tables, and its size in whole MiB.
+    private func levels(in name: String) -> [(number: UInt64, tables: UInt64, size: UInt64)] {
+        (property(name) ?? "").byteLines.compactMap { line in
+            let cells = line.split(separator: " ").prefix(3).compactMap { UInt64($0) }
+            return cells.count == 3 ? (cells[0], cells[1], (cells[2] + 1) << 20) : nil
+        }
     }
 
     /// The first key after `limit` bytes of live data, and after at least one key; nil if the range has less.

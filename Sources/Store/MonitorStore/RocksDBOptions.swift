@@ -97,6 +97,8 @@ public struct RocksDBOptions: Sendable {
             // RocksDB's info log is in the database directory, so keep only warnings, in two small files.
             "info_log_level=WARN_LEVEL", "keep_log_file_num=2", "max_log_file_size=1048576",
             "stats_dump_period_sec=0",
+            // Without space to compact, level 0 only grows. RocksDB would stop all writes at 36 tables, for ever.
+            "level0_slowdown_writes_trigger=1000000", "level0_stop_writes_trigger=1000000",
             entries.filter { !Self.cephSettings.contains(Self.name(of: $0)) }.joined(separator: ";"),
         ].joined(separator: ";")
     }

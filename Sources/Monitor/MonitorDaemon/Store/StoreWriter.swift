@@ -30,6 +30,7 @@ final class StoreWriter: Sendable {
     private let writer = DispatchQueue(label: "store-writer")
     private let compactor = DispatchQueue(label: "store-compactor")
     private let ranges = NIOLockedValueBox(CompactionQueue())
+    private let isClosed = NIOLockedValueBox(false)
     private let completion: Completion
 
     init(store: any DatabaseStore, completion: @escaping Completion) {
@@ -59,23 +60,26 @@ final class StoreWriter: Sendable {
     /// Compacts some prefixes, or everything, while writes go on.
     func compact(_ prefixes: [String]?, _ done: @escaping @Sendable (StoreError?) -> Void) {
         store.counters.queuedCompactions.add()
-        compactor.async { [store] in
+        compactor.async { [store, isClosed] in
             store.counters.queuedCompactions.subtract()
-            done(
-                StoreWriter.catching {
-                    guard let prefixes else { return try store.compactWithinFreeSpace(from: nil, to: nil) }
-                    for range in prefixes.map(StoreKey.range) {
-                        try store.compactWithinFreeSpace(from: range.from, to: range.to)
-                    }
-                })
+            guard !isClosed.withLockedValue(\.self) else { return }
+            let error = StoreWriter.catching {
+                guard let prefixes else { return try store.compactWithinFreeSpace(from: nil, to: nil) }
+                for range in prefixes.map(StoreKey.range) {
+                    try store.compactWithinFreeSpace(from: range.from, to: range.to)
+                }
+            }
+            // The lock keeps `close()` from returning during the call.
+            isClosed.withLockedValue { if !$0 { done(error) } }
         }
     }
 
-    /// Returns when all queued writes are done.
+    /// Returns when all queued writes are done. Queued compactions are dropped, and a running one ends with the process,
+    /// which both engines allow at any moment.
     func close() {
         writer.sync {}
-        // Queued ranges are dropped, and left to the database's own compactions.
-        compactor.sync { ranges.withLockedValue { $0 = CompactionQueue() } }
+        isClosed.withLockedValue { $0 = true }
+        ranges.withLockedValue { $0 = CompactionQueue() }
     }
 
     /// Joins as many jobs as possible into one batch.
@@ -125,7 +129,7 @@ final class StoreWriter: Sendable {
 
     private func compactNext() {
         store.counters.queuedCompactions.subtract()
-        // Each attempt would add a table to level 0, and too many of them stop all writes.
+        // After a shortage, each attempt would fill the free space again.
         guard let range = ranges.withLockedValue({ $0.next() }), !store.counters.compactionSpace.isShort
         else { return }
         let began = ContinuousClock.now
