@@ -2,6 +2,7 @@ import ArgumentParser
 import Glibc
 import Monitor
 import MonitorServices
+import MonitorStore
 import SystemSupport
 
 @main
@@ -58,7 +59,7 @@ struct MonstoreTool: ParsableCommand {
             Check.self, Summary.self, Ask.self, History.self, Get.self, DumpKeys.self, DumpPaxos.self,
             Dump.self, Diff.self, BlameCommand.self, Undelete.self, Plan.self, Report.self, DumpTrace.self,
             ShowVersions.self, Decode.self, List.self, ListCRC.self, Exists.self, CRC.self, GetSize.self,
-            StoreCRC.self, Stats.self,
+            StoreCRC.self, Stats.self, Histogram.self,
         ]
     }
 
@@ -74,6 +75,10 @@ struct MonstoreTool: ParsableCommand {
             var command = try parseAsRoot(arguments.normalized)
             try arguments.output?.redirect(sparing: arguments.store.path)
             (command as? any StoreWritingCommand)?.adoptStoreConventions()
+            if let warning = arguments.store.path.flatMap({ try? MonitorDirectory(path: $0) })?.scratchWarning
+            {
+                Terminal.note("warning: \(warning)")
+            }
             try command.run()
         } catch {
             ToolExit.terminate(with: error)

@@ -237,6 +237,8 @@ package final class DaemonEnvironment: Environment {
 
     package func corruptStores() -> [String] { RepairFiles(directory: dataDirectory).keptStores }
 
+    package func scratchWarning() -> String? { (try? MonitorDirectory(path: dataDirectory))?.scratchWarning }
+
     // MARK: Messages
 
     package func send(_ message: MessageEnvelope, toMonitor addresses: EntityAddressVector) {

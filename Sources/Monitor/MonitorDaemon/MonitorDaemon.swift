@@ -58,6 +58,7 @@ package final class MonitorDaemon: @unchecked Sendable {
         let steps = StartSteps(configuration: configuration)
         try steps.requireOptions()
         if case .none = handover {
+            try StoreTasks.finishMove(in: configuration.dataDirectory, log)
             try steps.requireFiles()
         } else {
             try StoreTasks.requireFreeSpace(configuration)
@@ -89,7 +90,7 @@ package final class MonitorDaemon: @unchecked Sendable {
         if !ignored.isEmpty {
             note("options without effect in swift-ceph-mon: \(ignored.joined(separator: ", "))")
         }
-        try compactIfRequested(options)
+        try await compactIfRequested(options)
         let settings = messengerSettings(rank: rank, snapshot, options)
         try await loop.submit { self.openManagerLink(settings) }.get()
         let messenger = Messenger(
@@ -114,7 +115,7 @@ package final class MonitorDaemon: @unchecked Sendable {
         touchHeartbeatFile(options)
     }
 
-    private func compactIfRequested(_ options: MonitorOptions) throws {
+    private func compactIfRequested(_ options: MonitorOptions) async throws {
         let isEngineSetting =
             store.counters.engine == .rocksdb
             ? StoreOptions(options).rocksdb.isOn("compact_on_mount")
@@ -122,11 +123,16 @@ package final class MonitorDaemon: @unchecked Sendable {
         guard isEngineSetting || options.bool(.mon_compact_on_start) || configuration.commandLine.compact
         else { return }
         note("compacting monitor store ...")
-        DiskReserve(directory: configuration.dataDirectory).release(
-            ifLeft: DatabaseDirectory.size(of: store.path))
+        let isFinished = loop.makePromise(of: Bool.self)
+        // A stop does not wait for the compaction.
+        ended.futureResult.whenComplete { _ in isFinished.succeed(false) }
+        loop.execute {
+            self.environment?.compact(prefixes: nil) {
+                isFinished.completeWith($0.map { .failure($0) } ?? .success(true))
+            }
+        }
         do {
-            try store.compactWithinFreeSpace(from: nil, to: nil)
-            note("done compacting")
+            if try await isFinished.futureResult.get() { note("done compacting") }
         } catch let error as StoreError where error.isOutOfSpace {
             note("\(error); starting without a compaction")
         }

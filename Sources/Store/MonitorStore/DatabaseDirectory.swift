@@ -34,7 +34,7 @@ package enum DatabaseDirectory {
 
     /// The engine that last wrote the database; nil if the directory holds none. RocksDB always leaves an
     /// IDENTITY file.
-    static func engine(of path: String) -> StoreEngine? {
+    package static func engine(of path: String) -> StoreEngine? {
         let names = names(path)
         guard names.contains("CURRENT") else { return nil }
         return names.contains { $0 == "IDENTITY" || $0.hasPrefix("OPTIONS-") } ? .rocksdb : .leveldb
@@ -52,6 +52,8 @@ package enum DatabaseDirectory {
 
     /// Removes a directory with its files and subdirectories, such as `lost`.
     package static func remove(_ path: String) {
+        // A link would lead to another directory's files.
+        guard FileSystem.linkTarget(of: path) == nil else { return }
         for name in names(path) {
             do {
                 try FileSystem.remove("\(path)/\(name)")

@@ -24,6 +24,7 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
         self.path = path
         counters = StoreCounters(.leveldb, database: path)
         try StoreHolder.refuse(path)
+        try MoveRecord.refuse(path)
         try DatabaseDirectory.refuseOther(than: .leveldb, path)
         if options.paranoid { try LogReplayCheck.run(on: path)?.trimTornTails() }
         let resources = LevelDBResources(options, path: path)

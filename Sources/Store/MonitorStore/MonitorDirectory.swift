@@ -11,7 +11,8 @@ public struct MonitorDirectory: Sendable {
 
     /// - Parameter path: the data directory, or its `store.db`.
     public init(path: String) throws {
-        let path = path.count > 1 && path.hasSuffix("/") ? String(path.dropLast()) : path
+        var path = path
+        while path.count > 1, path.hasSuffix("/") { path.removeLast() }
         do {
             guard try FileStatus(of: path).isDirectory else {
                 throw StoreError(
@@ -23,13 +24,17 @@ public struct MonitorDirectory: Sendable {
         if FileSystem.isDirectory("\(path)/store.db") {
             self.init(path: path, database: "\(path)/store.db")
         } else if FileSystem.exists("\(path)/CURRENT") {
-            let parent =
-                path.split(separator: "/").last == "store.db" ? String(path.dropLast("/store.db".count)) : nil
-            self.init(path: parent.map { $0.isEmpty ? "." : $0 }, database: path)
+            self.init(path: Self.dataDirectory(ofDatabase: path), database: path)
         } else {
+            try Self.refuseDanglingLink(in: path)
             throw Self.diagnose(notAStore: path)
         }
         try refuseOtherBackends()
+    }
+
+    private static func dataDirectory(ofDatabase path: String) -> String? {
+        let named = path.split(separator: "/").last == "." ? FileSystem.resolved(path) ?? path : path
+        return named.split(separator: "/").last == "store.db" ? FileSystem.parent(of: named) : nil
     }
 
     /// The error to report if `--mkfs` was interrupted before it created the database.
@@ -43,6 +48,7 @@ public struct MonitorDirectory: Sendable {
 
     /// Whether an error means that database files are corrupt or missing, so that the rest can be salvaged.
     public func canBeSalvaged(after error: StoreError) -> Bool {
+        guard unfinishedMove == nil else { return false }
         guard error.kind == .notAStore else { return error.kind == .corruption }
         // A database that has lost its CURRENT file is reported as `notAStore`.
         let names = (try? namesOfFiles(in: database)) ?? []

@@ -24,6 +24,7 @@ public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
         self.path = path
         counters = StoreCounters(.rocksdb, database: path)
         try StoreHolder.refuse(path)
+        try MoveRecord.refuse(path)
         try DatabaseDirectory.refuseOther(than: .rocksdb, path)
         let resources = try RocksDBResources(options)
         resources.limitCompactions(to: counters.compactionSpace)

@@ -10,6 +10,7 @@ public final class SalvagedStore {
     /// - Parameter path: the database directory (`…/store.db`), to which no process may be writing.
     /// - Throws: ``StoreError`` if a file cannot be read.
     public init(path: String) throws {
+        try MoveRecord.refuse(path)
         salvage = try translated { try DatabaseSalvage(path: path) }
     }
 

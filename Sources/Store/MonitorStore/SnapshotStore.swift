@@ -14,6 +14,7 @@ public final class SnapshotStore: KeyValueReader {
     ///   - verifyChecksums: whether to verify each table block that is read. Logs are always verified.
     /// - Throws: ``StoreError``.
     public init(path: String, verifyChecksums: Bool = true) throws {
+        try MoveRecord.refuse(path)
         do {
             snapshot = try DatabaseSnapshot(path: path, verifyChecksums: verifyChecksums)
         } catch let error as DatabaseReaderError {

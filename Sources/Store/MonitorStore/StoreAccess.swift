@@ -17,11 +17,25 @@ package struct StoreAccess {
     /// The engines create files at any time, so a change of owner at the end would not cover a command that is killed.
     package func adoptForNewFiles() {
         umask(~(fileMode | directory.mode & 0o111) & 0o077)
+        Self.createFiles(as: directory.owner)
+    }
+
+    /// Runs `body` as the process's own user. Only root may use the blocks that ext4 reserves, into which freed blocks go first.
+    static func asProcessUser(_ body: () throws -> Void) rethrows {
+        // An invalid id changes nothing, and returns the current one.
+        let adopted = FileOwner(
+            user: UInt32(bitPattern: setfsuid(.max)), group: UInt32(bitPattern: setfsgid(.max)))
+        createFiles(as: .ofProcess)
+        defer { createFiles(as: adopted) }
+        try body()
+    }
+
+    private static func createFiles(as owner: FileOwner) {
         var header = __user_cap_header_struct(version: UInt32(_LINUX_CAPABILITY_VERSION_3), pid: 0)
         var capabilities = [__user_cap_data_struct(), __user_cap_data_struct()]
         guard geteuid() == 0, capget(&header, &capabilities) == 0 else { return }
-        setfsgid(directory.owner.group)
-        setfsuid(directory.owner.user)
+        setfsgid(owner.group)
+        setfsuid(owner.user)
         // The kernel has dropped the capabilities that override file permissions.
         capset(&header, capabilities)
     }
@@ -40,6 +54,26 @@ package struct StoreAccess {
             }
             try Self.set(directory.owner, directory.mode, of: database)
         }
+    }
+
+    /// Gives one file of a database this owner and mode, durably.
+    func apply(toFile path: String) throws(SystemError) {
+        let file = try OpenFile(notFollowing: path)
+        try Self.set(directory.owner, fileMode, of: file)
+        try file.sync()
+    }
+
+    /// Replaces a small file atomically and durably. The new file has this owner and mode before it gets its name.
+    package func replace(_ path: String, with bytes: [UInt8], mode: UInt32? = nil) throws(SystemError) {
+        let temporary = "\(path).new"
+        try? FileSystem.remove(temporary)
+        defer { try? FileSystem.remove(temporary) }
+        let file = try OpenFile(creating: temporary, mode: 0o600)
+        try file.write(bytes)
+        try Self.set(directory.owner, mode ?? fileMode, of: file)
+        try file.sync()
+        try FileSystem.rename(temporary, to: path)
+        try FileSystem.syncDirectory(FileSystem.parent(of: path))
     }
 
     /// Gives a copy the owner and mode of its original.

@@ -133,6 +133,7 @@ extension LevelDBStore {
     {
         guard options.bloomSize == 0 else { return false }
         try StoreHolder.refuse(path)
+        try MoveRecord.refuse(path)
         try DatabaseDirectory.refuseOther(than: .leveldb, path)
         let outcome = try translated {
             try DatabaseRewrite.run(

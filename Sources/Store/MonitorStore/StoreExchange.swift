@@ -1,23 +1,19 @@
-import CLinux
-import DatabaseReader
 import LevelDBWriter
-import SystemPackage
 import SystemSupport
 
-#if canImport(Glibc)
-    import Glibc
-#endif
-
-/// Replaces the database of a data directory with a new one, which may use another engine. A crash at any
-/// moment leaves a complete store, either the old or the new one.
+/// Replaces the database of a data directory with a new one, which may use another engine, and keeps the old one.
 ///
-/// A monitor opens its store by two names, `store.db` and `kv_backend`, but Linux exchanges only one pair of
-/// names atomically. So `kv_backend` temporarily becomes a symlink into `store.db`, and switches with it:
+/// Usually the two directories are exchanged, so that a crash at any moment leaves a complete store. A monitor opens its store by two
+/// names, `store.db` and `kv_backend`, but Linux exchanges only one pair of names atomically. So `kv_backend` temporarily becomes a
+/// symlink into `store.db`, and switches with it:
 ///
 /// 1. The new database is built next to the old one, and renamed to the name that the old one will keep.
 /// 2. Each database gets its own `kv_backend`, and the outer file becomes a symlink to `store.db/kv_backend`.
 /// 3. The two directories are exchanged.
 /// 4. `kv_backend` becomes a regular file again.
+///
+/// A `store.db` that must stay in its place, such as a link or a mount point, holds the new and the kept database as subdirectories,
+/// and only its files are replaced. If a crash interrupts that, `monstore-tool compact` or the monitor's start finishes it.
 ///
 /// The old database is locked from the start, so that no monitor can write to it.
 public final class StoreExchange {
@@ -25,6 +21,8 @@ public final class StoreExchange {
     public let newDatabase: String
     /// The path of the old database after the exchange.
     public let oldDatabase: String
+    /// Whether the directories will be exchanged, as opposed to their files.
+    package let isAtomic: Bool
     let directory: MonitorDirectory
     private let engine: StoreEngine
     private let lock: DatabaseLock
@@ -37,141 +35,123 @@ public final class StoreExchange {
     ///   - directory: the data directory.
     ///   - engine: the engine of the new database.
     ///   - reason: part of the old database's new name, `store.db.before-REASON-N`.
-    /// - Throws: ``StoreError`` if a monitor is running on the directory, or its file system cannot exchange
-    ///   names.
-    public init(
+    /// - Throws: ``StoreError`` if a monitor is running on the directory.
+    public convenience init(
         _ directory: MonitorDirectory, by engine: StoreEngine, reason: String = "conversion"
     ) throws {
+        if directory.engine == engine, directory.unfinishedMove == nil {
+            try DatabaseDirectory.refuseOther(than: engine, directory.database)
+        }
+        try self.init(directory, by: engine, newSuffix: "converting", keptSuffix: "before-\(reason)")
+    }
+
+    /// - Parameters:
+    ///   - newSuffix: `converting` or `incoming`, the end of the new database's name.
+    ///   - keptSuffix: the old database becomes `store.db.SUFFIX-N`.
+    package init(_ directory: MonitorDirectory, by engine: StoreEngine, newSuffix: String, keptSuffix: String)
+        throws
+    {
         self.directory = directory
         self.engine = engine
         let database = directory.database
-        newDatabase = Self.newDatabase(of: database)
-        oldDatabase = Self.freeName("\(database).before-\(reason)")
-        try StoreHolder.refuse(database)
-        try DatabaseDirectory.refuseMountPoint(database)
-        if directory.engine == engine { try DatabaseDirectory.refuseOther(than: engine, database) }
-        lock = try Self.lock(database)
+        lock = try DatabaseDirectory.lock(database)
+        // Only a store whose move can never be finished may be replaced.
+        if let record = directory.unfinishedMove, FileSystem.exists(record.source) {
+            throw StoreError(.notAStore, record.description)
+        }
         // An interrupted exchange may have left a partial new database at these paths, but never the old
         // database.
-        DatabaseDirectory.remove(newDatabase)
-        DatabaseDirectory.remove(Self.unfinishedCopy(of: database))
-        try refuseWithoutExchange()
-    }
-
-    static func lock(_ database: String) throws -> DatabaseLock {
-        do {
-            if let lock = try DatabaseLock.take(database) { return lock }
-        } catch let error as LevelDBWriterError {
-            throw StoreError(.inputOutput, error.description)
+        for new in Self.stems(of: database).map({ "\($0).\(newSuffix)" }) {
+            DatabaseDirectory.remove(new)
+            DatabaseDirectory.remove(UnfinishedDirectory.path(for: new))
         }
-        throw StoreError(.locked, "\(database) is open in another process; stop it first")
+        isAtomic = DatabaseDirectory.canBeExchanged(database)
+        let stem = isAtomic ? database : Self.innerStem(of: database)
+        newDatabase = "\(stem).\(newSuffix)"
+        oldDatabase =
+            "\(stem).\(keptSuffix)-\((Self.numbered(keptSuffix, of: database).last?.number ?? 0) + 1)"
     }
-
-    private static func newDatabase(of database: String) -> String { "\(database).converting" }
 
     /// The directory in which the new database is built until it is complete.
     public static func unfinishedCopy(of database: String) -> String {
-        UnfinishedDirectory.path(for: newDatabase(of: database))
+        let stem = DatabaseDirectory.canBeExchanged(database) ? database : innerStem(of: database)
+        return UnfinishedDirectory.path(for: "\(stem).converting")
     }
 
-    /// Returns `START-N`, with a number above all that are in use.
-    package static func freeName(_ start: String) -> String {
-        "\(start)-\((numbers(after: start).last ?? 0) + 1)"
-    }
-
-    /// The numbers of the names `START-N` that are taken, in order. Some may have been removed.
-    static func numbers(after start: String) -> [UInt32] {
-        let name = (start.split(separator: "/").last ?? "") + "-"
-        return DatabaseDirectory.names(FileSystem.parent(of: start)).compactMap { found in
-            found.hasPrefix(name) ? UInt32(found.dropFirst(name.count)) : nil
-        }.filter { $0 < .max }.sorted()
-    }
-
-    /// Verifies that the file system can exchange names before the copy is made, which can take long.
-    private func refuseWithoutExchange() throws {
-        let names = ["\(newDatabase).unfinished", newDatabase]
-        defer { for name in names { try? FileSystem.removeDirectory(name) } }
-        for name in names { try translated { try FileSystem.makeDirectory(name, mode: 0o755) } }
-        do {
-            try Self.exchange(names[0], names[1])
-        } catch {
-            throw StoreError(
-                .unsupported,
-                "the file system of \(directory.database) cannot exchange two directories (\(error.code)): convert into a "
-                    + "new directory instead (--into)")
-        }
-    }
-
-    /// Exchanges the databases. The new one must be complete and closed.
+    /// Exchanges the databases. The new one must be complete and closed. If the old one stays, the new one is removed.
     public func run() throws {
+        defer { if directory.unfinishedMove == nil { DatabaseDirectory.remove(newDatabase) } }
         try StoreAccess(ofDatabase: directory.database).apply(toDatabase: newDatabase)
-        try step { try FileSystem.rename(newDatabase, to: oldDatabase) }
-        if let dataDirectory = directory.path, directory.backend != engine.rawValue {
-            try exchangeWithBackend(dataDirectory)
-        } else {
-            try step { try Self.exchange(directory.database, oldDatabase) }
-            try sync(FileSystem.parent(of: directory.database))
-        }
+        if isAtomic, try exchangeDirectories() { return }
+        try replaceFiles()
     }
 
-    private func exchangeWithBackend(_ dataDirectory: String) throws {
-        let backend = "\(dataDirectory)/kv_backend"
+    /// - Returns: false, with nothing changed, if the file system cannot exchange them. NFS and overlayfs are examples.
+    private func exchangeDirectories() throws -> Bool {
+        let parent = FileSystem.parent(of: directory.database)
+        let dataDirectory = directory.backend == engine.rawValue ? nil : directory.path
+        let oldEngine = directory.engine
         let marks = ["\(directory.database)/kv_backend", "\(oldDatabase)/kv_backend"]
+        func settleBackend(as engine: StoreEngine) throws {
+            guard let dataDirectory else { return }
+            try step { try directory.writeBackend(engine, to: "\(dataDirectory)/kv_backend") }
+            try step { for mark in marks { try? FileSystem.remove(mark) } }
+        }
+        try step { try FileSystem.rename(newDatabase, to: oldDatabase) }
         do {
-            try step { try write(directory.engine, to: marks[0]) }
-            try step { try write(engine, to: marks[1]) }
-            try step { try replace(backend) { try FileSystem.makeSymlink($0, to: "store.db/kv_backend") } }
-            try step { try Self.exchange(directory.database, oldDatabase) }
+            if let dataDirectory {
+                try step { try directory.writeBackend(oldEngine, to: marks[0]) }
+                try step { try directory.writeBackend(engine, to: marks[1]) }
+                try step { try linkBackend(in: dataDirectory) }
+            }
+            try willStep()
+            try DatabaseDirectory.exchange(directory.database, oldDatabase)
         } catch {
-            // Roll back to the old state.
-            try? write(directory.engine, to: backend)
-            for mark in marks { try? FileSystem.remove(mark) }
-            DatabaseDirectory.remove(oldDatabase)
-            throw error
+            try? settleBackend(as: oldEngine)
+            try translated { try FileSystem.rename(oldDatabase, to: newDatabase) }
+            guard error is SystemError else { throw error }
+            return false
         }
         // From here on the new database is the live one, even if a later step fails.
-        try sync(dataDirectory)
-        try step { try write(engine, to: backend) }
-        try step { for mark in marks { try? FileSystem.remove(mark) } }
+        try translated { try FileSystem.syncDirectory(parent) }
+        try settleBackend(as: engine)
+        return true
+    }
+
+    private func linkBackend(in dataDirectory: String) throws {
+        let temporary = "\(dataDirectory)/kv_backend.new"
+        try? FileSystem.remove(temporary)
+        try FileSystem.makeSymlink(temporary, to: "store.db/kv_backend")
+        try FileSystem.rename(temporary, to: "\(dataDirectory)/kv_backend")
+        try FileSystem.syncDirectory(dataDirectory)
+    }
+
+    private func replaceFiles() throws {
+        try step(keepOldFiles)
+        let move = StoreMove(directory, lock: lock)
+        move.willStep = willStep
+        let name = newDatabase.split(separator: "/").last ?? ""
+        try move.run(from: isAtomic ? "../\(name)" : String(name))
+    }
+
+    /// The kept database gets its name only when it is complete, because an undo trusts that name.
+    private func keepOldFiles() throws {
+        let unfinished = UnfinishedDirectory.path(for: newDatabase)
+        try FileSystem.makeDirectory(unfinished, mode: 0o700)
+        defer { DatabaseDirectory.remove(unfinished) }
+        for name in try DatabaseDirectory.allNames(directory.database)
+        where DatabaseDirectory.isData(name) || name == "CURRENT" {
+            try DatabaseDirectory.linkOrCopy(name, from: directory.database, to: unfinished)
+        }
+        try StoreAccess.copy(from: directory.database, to: unfinished)
+        try FileSystem.syncDirectory(unfinished)
+        try FileSystem.rename(unfinished, to: oldDatabase)
+        try FileSystem.syncDirectory(newDatabase)
+        try FileSystem.syncDirectory(FileSystem.parent(of: oldDatabase))
     }
 
     private func step(_ body: () throws -> Void) throws {
         try willStep()
         try translated(body)
     }
-
-    /// Atomically swaps two names.
-    static func exchange(_ one: String, _ other: String) throws(SystemError) {
-        let exchangeNames: UInt32 = 2
-        guard renameat2(AT_FDCWD, one.cephCString, AT_FDCWD, other.cephCString, exchangeNames) != 0 else {
-            return
-        }
-        let code = Errno.last
-        throw SystemError("exchange \(one) with", other, code)
-    }
-
-    private func write(_ engine: StoreEngine, to path: String) throws {
-        let mode = directory.path.flatMap { try? FileStatus(of: "\($0)/kv_backend").mode } ?? 0o600
-        try replace(path) { path in
-            let file = try OpenFile(overwriting: path, mode: 0o666)
-            try file.write("\(engine.rawValue)\n".utf8)
-            try file.sync()
-            if let owner { try? file.setOwner(owner) }
-            try? file.setMode(mode)
-            try file.close()
-        }
-    }
-
-    /// Makes a file or link under a temporary name, then renames it.
-    private func replace(_ path: String, make: (String) throws -> Void) throws {
-        let temporary = "\(path).new"
-        try? FileSystem.remove(temporary)
-        try make(temporary)
-        try FileSystem.rename(temporary, to: path)
-        try sync(FileSystem.parent(of: path))
-    }
-
-    private func sync(_ path: String) throws { try translated { try FileSystem.sync(path) } }
-
-    private var owner: FileOwner? { try? FileStatus(of: directory.database).owner }
 }

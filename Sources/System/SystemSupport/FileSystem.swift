@@ -106,6 +106,13 @@ package enum FileSystem {
         return String(cephCString: pointer)
     }
 
+    /// The contents of a symlink; nil if the path is none.
+    package static func linkTarget(of path: String) -> String? {
+        var buffer = [CChar](repeating: 0, count: Int(PATH_MAX))
+        let count = readlink(path.cephCString, &buffer, buffer.count)
+        return count < 0 ? nil : String(cephBytes: buffer[..<count].map(UInt8.init(bitPattern:)))
+    }
+
     /// The path, with the working directory before it if it is relative.
     package static func absolute(_ path: String) -> String {
         path.hasPrefix("/") ? path : "\(resolved(".") ?? ".")/\(path)"

@@ -72,6 +72,46 @@ import Testing
         #expect(cluster.log().contains("mon compact'"))
     }
 
+    @Test func `A monitor finishes an interrupted move, or says where its store is`() throws {
+        let (cluster, scratch) = (try OwnCluster(engine: "rocksdb"), try TemporaryDirectory())
+        cluster.stop()
+        let holder = "\(scratch.path)/monstore-compact.1"
+        let record = "echo monstore-tool compact finishes the move from $1/store.db >> $0/CURRENT"
+        try Program.run(
+            "sh",
+            [
+                "-c", "mkdir $1~; cp -a $0 $1~; rm $0/*.log; \(record)",
+                "\(cluster.dataDirectory())/store.db", holder,
+            ])
+        for option in ["-f", "--check"] {
+            let run = try Program.run(
+                OwnCluster.executable, ["-c", cluster.configuration, "-i", "a", option])
+            #expect(run.status != 0 && (run.text + run.errorText).contains(holder), "\(run.errorText)")
+        }
+        try Program.run("mv", [holder + "~", holder])
+        try cluster.start("a")
+        #expect(try monctl(cluster, "fsid").status == 0)
+        #expect(!FileManager.default.fileExists(atPath: holder))
+    }
+
+    @Test func `A monitor that runs on a linked scratch copy raises a health warning`() throws {
+        let (cluster, scratch) = (try OwnCluster(), try TemporaryDirectory())
+        cluster.stop()
+        let holder = "\(scratch.path)/monstore-compact.1"
+        try Program.run(
+            "sh",
+            ["-c", "mkdir $1; mv $0/store.db $1; ln -s $1/store.db $0", cluster.dataDirectory(), holder])
+        try cluster.start("a")
+        try waitUntil("the health warning") { try monctl(cluster, "health", "detail").text.contains(holder) }
+        cluster.stop()
+        try Program.run("mv", [holder, holder + "~"])
+        for option in ["-f", "--mkfs"] {
+            let run = try Program.run(
+                OwnCluster.executable, ["-c", cluster.configuration, "-i", "a", option])
+            #expect(run.status != 0 && run.errorText.contains(holder), "\(run.errorText)")
+        }
+    }
+
     @Test(arguments: ["leveldb", "rocksdb"])
     func `An interrupted mkfs is explained, and a second mkfs completes it`(engine: String) throws {
         let cluster = try OwnCluster(engine: engine)

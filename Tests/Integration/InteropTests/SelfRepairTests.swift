@@ -112,6 +112,18 @@ struct SelfRepairTests {
         print("\(engine): \(Self.rounds) corruptions, \(repairs) repairs, back within \(slowest) s")
     }
 
+    @Test func `a store that is a link is repaired in its place`() async throws {
+        let (cluster, ledger) = try await makeCluster(engine: "rocksdb")
+        let (database, target) = ("\(cluster.dataDirectory("c"))/store.db", "\(cluster.directory.path)/elsewhere")
+        cluster.kill("c")
+        try Program.run("sh", ["-c", "mv $0 $1; ln -s $1 $0; echo garbage > $1/CURRENT", database, target])
+        try cluster.start("c")
+        try waitForIntactStore(of: "c", cluster)
+        try await ledger.verify(via: "c", of: cluster, "after the repair")
+        #expect(try FileManager.default.destinationOfSymbolicLink(atPath: database) == target)
+        #expect(try String(contentsOfFile: "\(target)/store.db.corrupt-1/CURRENT", encoding: .utf8) == "garbage\n")
+    }
+
     @Test(arguments: ["leveldb", "rocksdb"])
     func `two corrupt stores of three give no wrong answer and lose nothing`(engine: String) async throws {
         let (cluster, ledger) = try await makeCluster(engine: engine)

@@ -85,59 +85,115 @@ struct FullDiskCompactionTests {
         }
     }
 
+    /// Stops a move at its first step that can be seen, as a kill would.
+    /// - Returns: the directory of the scratch copy.
+    private func interruptMove() throws -> String {
+        struct Killed: Error {}
+        let holder = "\(scratch.path)/monstore-compact.1"
+        try Program.run("sh", ["-c", "mkdir $1; cp -a $0/store.db $1; chmod -R a+rwx $1", store, holder])
+        let directory = try MonitorDirectory(path: store)
+        let move = try StoreMove(directory)
+        var steps = 0
+        move.willStep = {
+            steps += 1
+            if steps == 4 { throw Killed() }
+        }
+        #expect(throws: Killed.self) { try move.run(from: "\(holder)/store.db") }
+        return holder
+    }
+
     @Test(arguments: StoreEngine.allCases)
-    func `A move that is killed before any step leaves an intact store, and compact finishes it`(
+    func `Every command says where the store of an interrupted move is, and changes nothing`(
         engine: StoreEngine
     ) throws {
         let expected = try makeStore(engine, live: 1)
-        let (database, original) = ("\(store)/store.db", try scratch.copy(of: store, as: "original"))
-        struct Killed: Error {}
-        for steps in 0... {
-            let holder = "\(scratch.path)/monstore-compact.\(steps)"
-            try Program.run(
-                "sh",
-                ["-c", "rm -r $0; cp -a $1 $0; mkdir $2; cp -a $1/store.db $2", store, original, holder])
-            let frozen = "\(scratch.path)/frozen"
-            var count = 0
-            do {
-                let move = try ScratchMove(database: database)
-                move.willStep = {
-                    defer { count += 1 }
-                    guard count == steps else { return }
-                    // A killed process does not clean up, so the state is saved before the error unwinds.
-                    try Program.run("cp", ["-a", store, frozen])
-                    throw Killed()
-                }
-                try move.leave(for: "\(holder)/store.db")
-                try move.finish()
-                #expect(steps > 10)
-                break
-            } catch {
-                try #require(count > steps, "\(error)")
-            }
-            try Program.run("sh", ["-c", "rm -r $0; mv $1 $0", store, frozen])
-            #expect(try Tool.run(store, "list-crc").output == expected, "step \(steps)")
-            #expect(try Tool.run(store, "compact").status == 0)
+        let holder = try interruptMove()
+        let files = try FileState.all(below: store).map(\.bytesAndName)
+        let other = engine == .leveldb ? "rocksdb" : "leveldb"
+        for command in [
+            "check", "list", "repair", "destructive-repair", "convert --to \(other)", "set a b ver 1",
+            "compact-prefix logm",
+        ] {
+            let result = try Program.run(Tool.path, [store] + command.split(separator: " ").map(String.init))
             #expect(
-                try Program.run("sh", ["-c", "cd $0; find . -name 'store.db*' -printf '%y %p '", store]).text
-                    == "d ./store.db ")
-            #expect(try Tool.run(store, "list-crc").output == expected, "step \(steps)")
+                result.status == 66 && result.errorText.contains(holder), "\(command): \(result.errorText)")
         }
+        try Program.run("mv", [holder, holder + "~"])
+        #expect(try Tool.run(store, "compact").errorText.contains("Mount it"))
+        #expect(try FileState.all(below: store).map(\.bytesAndName) == files)
+        try Program.run("mv", [holder + "~", holder])
+        #expect(try Tool.run(store, "compact").status == 0)
+        #expect(try Tool.run(store, "list-crc").output == expected)
+        #expect(try foreignFiles(in: store) == "")
+        #expect(try FileManager.default.contentsOfDirectory(atPath: scratch.path).isEmpty)
     }
 
-    @Test func `A scratch copy that cannot be listed is not replaced by an empty store`() throws {
-        let expected = try makeStore(.leveldb, live: 1)
-        let holder = "\(scratch.path)/monstore-compact.1"
-        try Program.run("sh", ["-c", "mkdir $1; cp -a $0/store.db $1", store, holder])
-        do {
-            let move = try ScratchMove(database: "\(store)/store.db")
-            try move.leave(for: "\(holder)/store.db")
-            // The copy is away between the first two steps, when its files are listed.
-            var renames = [[holder, holder + "~"], [holder + "~", holder]]
-            move.willStep = { if !renames.isEmpty { try Program.run("mv", renames.removeFirst()) } }
-            #expect(throws: StoreError.self) { try move.finish() }
-            try move.willStep()
-        }
+    @Test func `A move whose space is taken by others finishes once there is space again`() throws {
+        let expected = try makeStore(.rocksdb, rounds: 1)
+        let holder = try interruptMove()
+        try Program.run("sh", ["-c", "rm $0/store.db/*.sst", store])
+        try disk.fill(leaving: 0)
+        let refused = try Tool.run(store, "compact")
+        #expect(refused.status == 74 && refused.errorText.contains(holder), "\(refused.errorText)")
+        try FileManager.default.removeItem(atPath: "\(disk.path)/filler")
+        #expect(try Tool.run(store, "compact").status == 0)
         #expect(try Tool.run(store, "list-crc").output == expected)
+    }
+
+    @Test func `A scratch copy that has lost a table does not replace the record`() throws {
+        _ = try makeStore(.leveldb, live: 1)
+        let holder = try interruptMove()
+        try Program.run("sh", ["-c", "rm $(ls $0/store.db/*.ldb | tail -n 1)", holder])
+        #expect(try Tool.run(store, "compact").status == 65)
+        #expect(try MonitorDirectory(path: store).unfinishedMove?.source == "\(holder)/store.db")
+    }
+
+    @Test(arguments: StoreEngine.allCases)
+    func `A link to a scratch copy from an earlier version is reported, and compact brings the store back`(
+        engine: StoreEngine
+    ) throws {
+        let expected = try makeStore(engine, live: 1)
+        let holder = "\(scratch.path)/monstore-compact.1"
+        try Program.run("sh", ["-c", "mkdir $1; mv $0/store.db $1; ln -s $1/store.db $0", store, holder])
+        #expect(try Tool.run(store, "check").errorText.contains(holder))
+        try Program.run("mv", [holder, holder + "~"])
+        #expect(try Tool.run(store, "compact").errorText.contains(holder))
+        try Program.run("mv", [holder + "~", holder])
+        #expect(try Tool.run(store, "compact").status == 0)
+        #expect(
+            try Program.run("sh", ["-c", "cd $0; find . -name 'store.db*' -printf '%y %p'", store]).text
+                == "d ./store.db")
+        #expect(try Tool.run(store, "list-crc").output == expected)
+        #expect(try foreignFiles(in: store) == "")
+    }
+
+    @Test func `Refused compactions of RocksDB do not pile up tables, and many tables do not stop writes`()
+        throws
+    {
+        _ = try makeStore(.rocksdb, live: 24, rounds: 1)
+        try disk.fill(leaving: 20 << 20)
+        var options = StoreOptions()
+        options.rocksdb.settings += ",allow_fallocate=false"
+        func write(_ number: UInt64, to database: any DatabaseStore) throws {
+            var transaction = StoreTransaction()
+            for prefix in ["a", "z"] { transaction.put(prefix, "key", version: number) }
+            try database.apply(transaction)
+        }
+        do {
+            let database = try MonitorDirectory(path: store).open(options: options)
+            for number: UInt64 in 1...30 {
+                try write(number, to: database)
+                try? database.compactWithinFreeSpace(from: nil, to: nil)
+                try? database.compactWithinFreeSpace(from: Array("a".utf8), to: Array("b".utf8))
+            }
+            #expect(try #require(database.property("rocksdb.num-files-at-level0").flatMap { Int($0) }) <= 5)
+        }
+        // Each start turns the log into another table.
+        for number in 1...40 {
+            let result = try Tool.run(
+                store, "set", "a", "key", "ver", "\(number)", "--mon_rocksdb_options=allow_fallocate=false",
+                limit: 30)
+            try #require(result.status == 0, "\(result.errorText)")
+        }
     }
 }

@@ -24,9 +24,10 @@ package final class CephMonitor {
     ///   - dataDirectory: the data directory, which the monitor modifies.
     ///   - known: the fsid and address of a store whose monmap already has free ports.
     ///   - root: a root with the `ceph-mon` and `ceph` of another release.
+    ///   - user: the user to which the monitor changes.
     package init(
         name: String = "a", dataDirectory: String, known: (fsid: String, address: String)? = nil,
-        root: CephRoot? = nil
+        root: CephRoot? = nil, user: String? = nil
     ) throws {
         (self.root, self.name) = (root, name)
         directory = try TemporaryDirectory()
@@ -36,13 +37,16 @@ package final class CephMonitor {
         let harness = try ClusterHarness(
             in: directory, fsid: fsid, addresses: [address], store: dataDirectory,
             options: "paxos_propose_interval = 0.05\npaxos_min_wait = 0.02")
+        let monitor = ["ceph-mon"] + (user.map { ["--setuser", $0, "--setgroup", $0] } ?? [])
         if known == nil {
             try harness.makeMonMap([(name, address)])
-            try ClusterHarness.run([
-                "ceph-mon", "-c", configuration, "-i", name, "--inject-monmap", harness.monMap,
-            ])
         }
-        process = try harness.start(root?.command(["ceph-mon"]) ?? ["ceph-mon"], id: name)
+        if let user { try ClusterHarness.run(["chown", "-R", user, directory.path]) }
+        if known == nil {
+            try ClusterHarness.run(
+                monitor + ["-c", configuration, "-i", name, "--inject-monmap", harness.monMap])
+        }
+        process = try harness.start(root?.command(monitor) ?? monitor, id: name)
         // The monitor replies once it has formed its quorum of one.
         let answer = try ceph("-s", limit: 60)
         guard answer.status == 0 else { throw Failure(description: "ceph -s: \(answer.errorText)\n\(log)") }

@@ -1,19 +1,57 @@
 import Foundation
 
-/// An ext4 file system on a loop device, whose power can be cut.
+/// A file system on a loop device, whose power can be cut.
 package final class LoopDisk {
+    package enum Kind: String, CaseIterable, Sendable { case ext4, xfs, btrfs }
+
     package static let isPossible =
         geteuid() == 0 && access("/dev/loop-control", W_OK) == 0 && Program.installed("mkfs.ext4") != nil
 
     private let image: String
     private let directory: String
+    private let kind: Kind
 
-    /// Moves the contents of a directory to a new file system, which is mounted in its place.
+    /// Whether the kernel has this file system, and its tools are installed.
+    package static func supports(_ kind: Kind) -> Bool {
+        guard isPossible, let scratch = try? TemporaryDirectory() else { return false }
+        return withExtendedLifetime(scratch) { (try? LoopDisk(kind, at: "\(scratch.path)/disk")) != nil }
+    }
+
+    /// Moves the contents of a directory to a new ext4 file system, which is mounted in its place.
     package init(replacing directory: String) throws {
-        (self.directory, image) = (directory, "\(directory).image")
+        (self.directory, image, kind) = (directory, "\(directory).image", .ext4)
         try Self.run("truncate", "--size=512M", image)
         try Self.run("mkfs.ext4", "-q", "-d", directory, image)
-        try Self.run("mount", "-o", "loop", image, directory)
+        try mount()
+    }
+
+    /// Mounts an empty file system of the smallest size that XFS allows.
+    package init(_ kind: Kind, at directory: String) throws {
+        (self.directory, image, self.kind) = (directory, "\(directory).image", kind)
+        try Self.run("mkdir", "-p", directory)
+        try Self.run("truncate", "--size=320M", image)
+        try Self.run("mkfs.\(kind)", "-q", image)
+        try mount()
+    }
+
+    private func mount() throws {
+        // Copies of an XFS image have the same UUID. No periodic commit may change a btrfs image while it is copied.
+        let options: [Kind: String] = [.ext4: "loop", .xfs: "loop,nouuid", .btrfs: "loop,commit=300"]
+        try Self.run("mount", "-o", options[kind, default: "loop"], image, directory)
+    }
+
+    /// Saves what a power loss would leave on the disk now, for ``revert(to:)``.
+    package func saveImage(as name: String) throws {
+        try Self.run("cp", "--sparse=always", image, "\(image).\(name)")
+    }
+
+    /// Mounts a saved image. No process may have a file open on the disk.
+    package func revert(to name: String) throws {
+        try Self.run("umount", directory)
+        // A mount namespace that another test has created meanwhile keeps the old file system alive, and
+        // `mount` would attach that one again. A new image file gets a new device.
+        try Self.run("cp", "--sparse=always", "--remove-destination", "\(image).\(name)", image)
+        try mount()
     }
 
     deinit { try? Self.run("umount", "--lazy", directory) }
@@ -36,12 +74,8 @@ package final class LoopDisk {
 
     /// Mounts the file system again. No process may have a file open on it.
     package func restorePower() throws {
-        try Self.run("umount", directory)
-        // A mount namespace that another test has created meanwhile keeps the dead file system alive, and
-        // `mount` would attach that one again. A new image file gets a new device.
-        try Self.run("cp", "--sparse=always", image, "\(image).new")
-        try Self.run("mv", "\(image).new", image)
-        try Self.run("mount", "-o", "loop", image, directory)
+        try saveImage(as: "cut")
+        try revert(to: "cut")
     }
 
     private static func run(_ program: String, _ arguments: String...) throws {

@@ -10,7 +10,7 @@ struct Compact: ParsableCommand, StoreWritingCommand {
         abstract: "Reclaims the space of overwritten and deleted values. No key or value changes.",
         discussion: """
             Needs free space for the live data, or less if the engine can work in steps. With --scratch it also works on a \
-            disk without any free space. The store stays intact if the command is killed; run it again to finish.
+            disk without any free space. No data is lost if the command is killed; run it again to finish.
             """)
 
     @OptionGroup var store: StoreArgument

@@ -9,7 +9,7 @@ struct DestructiveRepair: ParsableCommand, StoreWritingCommand {
         abstract: "Rewrites a corrupt database with the data that is still readable. Prefer 'repair'.",
         discussion: """
             Keys in corrupt parts of the files are lost or revert to older values. The old database is \
-            kept as store.db.before-repair-N. To undo the command, replace store.db with that directory. \
+            kept as store.db.before-repair-N. To undo the command, replace the files of store.db with the kept ones. \
             'repair' recovers more, and writes to a copy.
             """)
 

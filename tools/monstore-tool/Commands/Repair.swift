@@ -12,12 +12,15 @@ import SystemSupport
 /// `repair`
 struct Repair: ParsableCommand, StoreWritingCommand {
     static let configuration = CommandConfiguration(
-        commandName: "repair", abstract: "Writes a repaired copy of a store. The original is never changed.",
+        commandName: "repair",
+        abstract: "Writes a repaired copy of a store. Only --use changes the original.",
         discussion: """
             Copies all data whose checksum is valid, and skips corrupt blocks. Then restores missing or \
             corrupt values from the Paxos log, incrementals and full maps, and fixes the files in the \
             data directory that would stop ceph-mon. If two values conflict and the store does not prove \
             which is correct, both are kept and reported.
+
+            With --use, that copy takes the place of the store, which is kept as store.db.before-repair-N.
 
             Exit status: as for 'check' on the copy.
             """)
@@ -26,8 +29,25 @@ struct Repair: ParsableCommand, StoreWritingCommand {
     @Option(help: ArgumentHelp("directory for the repaired copy (default: PATH.repaired)", valueName: "dir"))
     var into: String?
     @Flag(help: "continue even if local OSDs have newer osdmaps and would delete pools") var yes = false
+    @Option(
+        help: ArgumentHelp("replace the store with this repaired copy", valueName: "dir"),
+        completion: .directory)
+    var use: String?
+
+    func validate() throws {
+        guard use == nil || into == nil else { throw ValidationError("--use cannot be combined with --into") }
+    }
 
     func run() throws {
+        guard let use else { return try writeCopy() }
+        let copy = try MonitorDirectory(path: use)
+        try StoreAge.refuseOld(use, unless: yes)
+        let kept = try RepairedCopy(copy: copy, original: store.directory).install()
+        Terminal.print("\(store.path) now has the repaired store, and the old one is kept at \(kept)")
+        Terminal.print("next: start the monitor. Remove \(use) and the old store once it runs")
+    }
+
+    private func writeCopy() throws {
         let began = ContinuousClock.now
         let directory = try store.directory
         let before = try CheckReport(of: directory)
@@ -128,22 +148,8 @@ struct Repair: ParsableCommand, StoreWritingCommand {
                     + "DELETE the pools that it lacks. `monstore-tool recover` imports the OSDs' newer "
                     + "maps")
         }
-        try output.line("to use the copy, stop the monitor and run: \(exchangeCommand(path, target))")
-    }
-
-    /// The command moves the contents, because the directory may be a mount point or a symbolic link. The files of
-    /// deployment tools stay.
-    private func exchangeCommand(_ path: String, _ target: String) -> String {
-        let (old, new) = (Escape.shellWord(path), Escape.shellWord(target))
-        let kept = Escape.shellWord(StoreExchange.freeName("\(path).before-repair"))
-        let isInside = FileSystem.resolved("\(target)/..") == FileSystem.resolved(path)
-        let staying =
-            ["lost+found", "unit.*", "config", "done", "systemd"]
-            + (isInside ? target.split(separator: "/").suffix(1).map(String.init) : [])
-        let filter = staying.map { "! -name \(Escape.shellWord($0))" }.joined(separator: " ")
-        return
-            "mkdir -m 700 \(kept) && find \(old)/ -mindepth 1 -maxdepth 1 \(filter) -exec mv -t \(kept) {} + "
-            + "&& mv -n \(new)/* \(old)/ && chown -R --reference=\(old)/ \(old)/ && sync -f \(old)/"
+        let command = "monstore-tool \(Escape.shellWord(path)) repair --use \(Escape.shellWord(target))"
+        try output.line("to use the copy, stop the monitor and run: \(command)\(yes ? " --yes" : "")")
     }
 }
 

@@ -5,13 +5,14 @@ import MonitorStore
 import SystemPackage
 import SystemSupport
 
-/// Compacts a closed store in the first way that fits its disk: as a copy next to the old files, as a copy through
-/// another disk, or in steps by the engine.
+/// Compacts a closed store in the first way that fits its disk: as a copy next to the old files, in steps by the engine, or as a
+/// copy through another disk.
 ///
 /// A sorted copy writes each live key once, while the engine rewrites it once per level.
 struct StoreCompaction {
     private static let reason = "compaction"
 
+    private let given: MonitorDirectory
     private let directory: MonitorDirectory
     private let scratch: String?
     private let yes: Bool
@@ -19,24 +20,29 @@ struct StoreCompaction {
     /// - Parameter scratch: a directory on another disk.
     /// - Parameter yes: whether the operator accepts a scratch directory that a reboot erases.
     init(_ given: MonitorDirectory, scratch: String?, yes: Bool) throws {
-        // A `store.db` that the operator has linked to another disk stays there.
-        let isLinked =
-            try !FileStatus(notFollowing: given.database).isDirectory
-            && ScratchMove.unfinishedCopy(of: given.database) == nil
-        directory =
-            try isLinked
-            ? MonitorDirectory(path: FileSystem.resolved(given.database) ?? given.database) : given
-        (self.scratch, self.yes) = (scratch, yes)
+        self.given = given
+        self.scratch = scratch
+        self.yes = yes
+        // The target of a link can often be exchanged, which is the fastest way.
+        let target =
+            FileSystem.linkTarget(of: given.database) == nil ? nil : FileSystem.resolved(given.database)
+        directory = try target.map(MonitorDirectory.init(path:)) ?? given
     }
 
     func run() throws {
-        if ScratchMove.wasInterrupted(for: database) {
-            try moveBack(ScratchMove(database: database))
+        if let source = given.unfinishedMove?.source ?? given.linkedScratchCopy {
+            let move = try StoreMove(given)
+            Terminal.note("finishing the interrupted move from \(source)")
+            return try uninterrupted(move.resume)
+        }
+        // Version 0.9 used this name for a link, or for a database that it had replaced.
+        if try StoreHolder.find(of: database) == nil {
+            try? FileSystem.removeTree("\(given.database).moving")
         }
         if try fits(copyInPlace) == true { return }
-        if let scratch { return try copy(through: scratch) }
-        guard try fits(compactInSteps) == nil else { return }
-        throw try shortage(live: liveBytes())
+        if try fits(compactInSteps) != nil { return }
+        guard let scratch else { throw try shortage(live: liveBytes()) }
+        try copy(through: scratch)
     }
 
     private var database: String { directory.database }
@@ -56,21 +62,16 @@ struct StoreCompaction {
             return try LevelDBStore.compactClosed(
                 path: database, options: StoreSettings.shared.options.leveldb)
         }
-        let exchange: StoreExchange
-        do {
-            // Remove the leftovers of a compaction that was killed after the exchange.
-            if try StoreHolder.find(of: database) == nil {
-                for old in StoreExchange.kept(of: directory, reason: Self.reason) {
-                    StoreExchange.discard(old)
-                }
-            }
-            exchange = try StoreExchange(directory, by: directory.engine, reason: Self.reason)
-        } catch let error as StoreError where error.kind == .unsupported {
-            return false
-        }
+        let exchange = try StoreExchange(directory, by: directory.engine, reason: Self.reason)
+        // Remove the leftovers of a compaction that was killed after the exchange.
+        StoreExchange.kept(of: directory, reason: Self.reason).forEach(StoreExchange.discard)
+        // The engine works in place without a moment at which ceph-mon could not open the store.
+        guard exchange.isAtomic else { return false }
         try copyLiveData(to: exchange.newDatabase)
-        try exchange.run()
-        StoreExchange.discard(exchange.oldDatabase)
+        try uninterrupted {
+            try exchange.run()
+            StoreExchange.discard(exchange.oldDatabase)
+        }
         return true
     }
 
@@ -95,39 +96,42 @@ struct StoreCompaction {
 
     private func copy(through scratch: String) throws {
         try confirmIfVolatile(scratch)
-        let move = try ScratchMove(database: database)
-        let holder = try FileSystem.makeTemporaryDirectory(
-            prefix: "\(FileSystem.absolute(scratch))/\(ScratchMove.directoryPrefix)")
-        defer { if ScratchMove.unfinishedCopy(of: database) == nil { try? FileSystem.removeTree(holder) } }
-        let copy = "\(holder)/store.db"
-        guard try fits({ try copyLiveData(to: copy) }) != nil else {
+        let move = try StoreMove(directory)
+        guard try fits(move.requireSpaceForRecord) != nil else {
             throw failure(
-                "\(scratch) has too little space for \(CephUnits.bytes(try liveBytes())) of live data")
+                "this file system cannot even overwrite a file; free a few MiB, and run compact again")
         }
-        let size = DatabaseDirectory.size(of: copy)
-        guard size + CompactionSpace.headroom <= move.spaceWithoutDatabase else {
-            throw try shortage(live: size)
-        }
-        try StoreAccess(ofDatabase: database).apply(toDatabase: copy)
+        let holder = try FileSystem.makeTemporaryDirectory(
+            prefix: "\(FileSystem.resolved(scratch) ?? scratch)/\(MoveRecord.scratchPrefix)")
+        defer { if directory.unfinishedMove == nil { try? FileSystem.removeTree(holder) } }
+        let copy = "\(holder)/store.db"
+        try makeCopy(at: copy, fitting: move.spaceWithoutDatabase)
         for path in [copy, holder, scratch] { try FileSystem.syncDirectory(path) }
         Terminal.endProgress()
         Terminal.note(
             "moving the store through \(holder); if this is interrupted, keep that directory and run compact again"
         )
-        try move.leave(for: copy)
-        try moveBack(move)
+        try uninterrupted { try move.run(from: copy) }
     }
 
-    private func moveBack(_ move: ScratchMove) throws {
-        do {
-            try move.finish()
-        } catch let error as StoreError {
-            guard let copy = ScratchMove.unfinishedCopy(of: database) else { throw error }
-            throw StoreError(
-                error.kind,
-                "\(error); the store is intact in \(copy), to which \(database) links. Free some space and run compact again"
+    private func makeCopy(at copy: String, fitting space: UInt64) throws {
+        guard try fits({ try copyLiveData(to: copy) }) != nil else {
+            throw failure(
+                "\(FileSystem.parent(of: copy)) has too little space for \(CephUnits.bytes(try liveBytes())) of live data"
             )
         }
+        let size = DatabaseDirectory.size(of: copy)
+        guard size + CompactionSpace.headroom <= space else { throw try shortage(live: size) }
+        // The old files are deleted before the copy has returned.
+        try StoreComparison.run(SnapshotStore(path: database), SnapshotStore(path: copy))
+    }
+
+    /// Runs steps that must not be left unfinished. A stop signal takes effect afterwards, unless there is an error to report.
+    private func uninterrupted(_ steps: () throws -> Void) throws {
+        let stop = DeferredStop(yieldsToSecondSignal: false)
+        defer { stop.restore() }
+        try steps()
+        stop.end()
     }
 
     /// For a moment the scratch directory has the only copy of the store.
@@ -170,7 +174,7 @@ struct StoreCompaction {
         let (size, free) = (DatabaseDirectory.size(of: database), DiskSpace(of: database)?.free ?? 0)
         let facts =
             "the store has \(CephUnits.bytes(size)), of which \(CephUnits.bytes(live)) is live, and \(CephUnits.bytes(free)) is free"
-        let path = Escape.shellWord(directory.path ?? database)
+        let path = Escape.shellWord(given.path ?? database)
         guard scratch != nil || live + CompactionSpace.headroom > size + free else {
             return failure(
                 "\(facts). Run `monstore-tool \(path) compact --scratch DIR`, with that much space on another disk"

@@ -6,6 +6,7 @@ package enum QuorumFault: String, CaseIterable, Sendable {
     case addressLost = "address_lost"
     case otherCluster = "other_cluster"
     case wrongOwner = "wrong_owner"
+    case storeMoved = "store_moved"
     case diskFull = "disk_full"
     case storeCorrupt = "store_corrupt"
     case notRunning = "not_running"
@@ -32,6 +33,7 @@ package enum QuorumFault: String, CaseIterable, Sendable {
         case .addressLost: "has an address that its host does not have"
         case .otherCluster: "belongs to another cluster"
         case .wrongOwner: "has files of the wrong owner"
+        case .storeMoved: "has its store in another directory"
         case .diskFull: "has a full disk"
         case .storeCorrupt: "has a corrupt store"
         case .notRunning: "is not running"
@@ -61,6 +63,8 @@ package enum QuorumFault: String, CaseIterable, Sendable {
             "if the host was renumbered, run 'monstore-tool DATA_DIRECTORY monmap --move NAME=ADDRESS'; if the address is translated (NAT), give the local address with --public-bind-addr"
         case .otherCluster: "compare fsid and mon_host"
         case .wrongOwner: "give the data directory to the monitor's user"
+        case .storeMoved:
+            "keep that directory, and run 'monstore-tool DATA_DIRECTORY compact' while the monitor is stopped"
         case .diskFull:
             "free some space, or run 'monstore-tool DATA_DIRECTORY compact', and start the monitor"
         case .storeCorrupt:

@@ -12,6 +12,8 @@ package protocol Environment: ConsensusEnvironment {
 
     /// The paths of the corrupt stores that self-repair has replaced and kept.
     func corruptStores() -> [String]
+    /// Where the store is and how to get it back, if the monitor runs on a scratch copy.
+    func scratchWarning() -> String?
 
     /// Closes a connection.
     func close(_ connection: ConnectionID)
@@ -63,4 +65,5 @@ extension Environment {
     package var unsentBytes: Int { 0 }
 
     package func corruptStores() -> [String] { [] }
+    package func scratchWarning() -> String? { nil }
 }

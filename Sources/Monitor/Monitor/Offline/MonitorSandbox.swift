@@ -153,7 +153,9 @@ package final class MonitorSandbox {
         // The extra day outlasts the grace that laggy OSDs get.
         let interval = min(max(service.settings.downOutInterval, 0), 1 << 24) + 86400
         environment.now = environment.now.advanced(by: .seconds(interval))
-        try commit { service.changeWithoutRequest { service.timeouts.markDownOSDsOut(after: .seconds(interval)) } }
+        try commit {
+            service.changeWithoutRequest { service.timeouts.markDownOSDsOut(after: .seconds(interval)) }
+        }
     }
 
     private func commit(_ change: () -> Void) throws {

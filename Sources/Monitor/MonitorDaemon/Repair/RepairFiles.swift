@@ -15,13 +15,16 @@ import SystemSupport
 /// | `store_diverged` | exists while `store.db` is the store that a scrub found wrong |
 /// | `store.db.incoming` | the copy of a peer's store, until it is complete |
 /// | `store.db.corrupt-N` | a store that was replaced |
+///
+/// The last two are inside `store.db` if that directory cannot be exchanged (``StoreExchange``).
 struct RepairFiles: Sendable {
-    private static let keptPrefix = "store.db.corrupt-"
+    private static let newSuffix = "incoming"
+    private static let keptSuffix = "corrupt"
 
     let directory: String
 
     var database: String { "\(directory)/store.db" }
-    var incoming: String { "\(database).incoming" }
+    var incoming: String { "\(database).\(Self.newSuffix)" }
     var divergedNote: CheckedFile { CheckedFile(path: "\(directory)/store_diverged") }
     private var monMapCopy: CheckedFile { CheckedFile(path: "\(directory)/monmap_copy") }
     var keyCopy: CheckedFile { CheckedFile(path: "\(directory)/mon_key_copy") }
@@ -99,44 +102,28 @@ struct RepairFiles: Sendable {
 
     /// The bytes of a copy that an earlier process has left, which the next copy replaces.
     var incomingSize: UInt64 {
-        ((try? FileSystem.names(in: incoming)) ?? []).reduce(0) {
-            $0 &+ UInt64((try? FileStatus(of: "\(incoming)/\($1)").size) ?? 0)
+        StoreExchange.stems(of: database).reduce(0) {
+            $0 &+ DatabaseDirectory.size(of: "\($1).\(Self.newSuffix)")
         }
     }
 
     /// The paths of the replaced stores, oldest first.
-    var keptStores: [String] { keptNumbers.sorted().map(keptPath) }
+    var keptStores: [String] { StoreExchange.numbered(Self.keptSuffix, of: database).map(\.path) }
 
-    private func keptPath(_ number: UInt16) -> String { "\(directory)/\(Self.keptPrefix)\(number)" }
-
-    private var keptNumbers: [UInt16] {
-        ((try? FileSystem.names(in: directory)) ?? [])
-            .filter { $0.hasPrefix(Self.keptPrefix) }.compactMap {
-                UInt16($0.dropFirst(Self.keptPrefix.count))
-            }
+    /// Locks the corrupt store, and prepares its replacement with a copy.
+    func beginExchange() throws -> StoreExchange {
+        let files = try MonitorDirectory(path: directory)
+        return try StoreExchange(
+            files, by: files.engine, newSuffix: Self.newSuffix, keptSuffix: Self.keptSuffix)
     }
 
-    /// Replaces the corrupt store with the complete copy. Neither may be open.
-    /// - Returns: the path at which the corrupt store is kept.
-    func replaceStore() throws -> String {
-        let kept = keptPath((keptNumbers.max() ?? 0) &+ 1)
-        try move(database, to: kept)
-        try move(incoming, to: database)
-        divergedNote.remove()
-        return kept
-    }
-
-    /// Completes a replacement that a crash interrupted between its two renames. If the copy is incomplete after all,
+    /// Completes a replacement that a crash of version 0.9 interrupted between its two renames. If the copy is incomplete after all,
     /// it stays where it is.
     func finishReplacement() throws {
         guard !FileSystem.exists(database), let copy = try? SnapshotStore(path: incoming),
             try copy.value(of: StoreKey("mon_sync", "in_sync")) == nil, try copy.contains(prefix: "paxos")
         else { return }
-        try move(incoming, to: database)
-    }
-
-    private func move(_ path: String, to new: String) throws {
-        try translated { try FileSystem.rename(path, to: new) }
+        try translated { try FileSystem.rename(incoming, to: database) }
         try MonitorDirectory.sync(path: directory)
     }
 }

@@ -1,7 +1,6 @@
 import CephCluster
 import CephCommon
 import CephEncoding
-import LevelDBWriter
 import Monitor
 import MonitorStore
 import NIOConcurrencyHelpers
@@ -19,7 +18,7 @@ final class SelfRepair {
     /// The empty store that receives the copy.
     let store: GuardedStore
     private let files: RepairFiles
-    private let lock: DatabaseLock
+    private let exchange: StoreExchange
 
     /// - Throws: ``UsageError`` with the cause and the operator's next step, if this monitor cannot repair itself.
     init(of configuration: DaemonConfiguration, cause: String, canGoBack: Bool) throws {
@@ -30,16 +29,15 @@ final class SelfRepair {
                 "the store in \(files.directory) is corrupt: \(cause). Self-repair is not possible: \(obstacle). "
                     + "Nothing was changed; \(Self.advice(files))")
         }
-        guard let lock = try DatabaseLock.take(files.database) else {
-            throw StoreError(
-                .locked, "cannot repair \(files.database): another process has it open; stop it first")
-        }
-        DatabaseDirectory.remove(files.incoming)
+        exchange = try files.beginExchange()
         var options = StoreOptions(configuration.options)
         options.createIfMissing = true
-        let empty = try MonitorDirectory(path: files.directory).engine.open(files.incoming, options: options)
+        let empty = try MonitorDirectory(path: files.directory).engine.open(
+            exchange.newDatabase, options: options)
         try empty.apply(Monitor.storeToRebuild(monmap), sync: true)
-        (self.cause, self.files, self.lock, store) = (cause, files, lock, GuardedStore(empty, witness: nil))
+        self.cause = cause
+        self.files = files
+        store = GuardedStore(empty, witness: nil)
     }
 
     static func isPossible(_ configuration: DaemonConfiguration, _ files: RepairFiles) -> Bool {
@@ -70,6 +68,11 @@ final class SelfRepair {
                 + files.keptStores.joined(separator: ", ")
         }
         var stats = DataStats(dataDirectory: files.directory, at: .zero)
+        // The copy is made on the disk of `store.db`, which may be a link or a mount point.
+        if let space = DiskSpace(of: files.database) {
+            stats.bytesTotal = space.total
+            stats.bytesAvailable = space.free
+        }
         stats.bytesAvailable &+= files.incomingSize
         return lackOfSpace(stats, in: files.directory)
     }
@@ -108,10 +111,12 @@ final class SelfRepair {
     /// Replaces the corrupt store. The copy must be complete and closed.
     /// - Returns: a line for the cluster log.
     func finish(for name: String) throws -> String {
-        "mon.\(name) replaced its corrupt store with a copy from the quorum, and keeps the old one in "
-            + "\(try files.replaceStore()); the cause was: \(cause)"
+        try exchange.run()
+        files.divergedNote.remove()
+        return "mon.\(name) replaced its corrupt store with a copy from the quorum, and keeps the old one in "
+            + "\(exchange.oldDatabase); the cause was: \(cause)"
     }
 
     /// Removes an incomplete copy, which must be closed.
-    func abandon() { DatabaseDirectory.remove(files.incoming) }
+    func abandon() { StoreExchange.discard(exchange.newDatabase) }
 }

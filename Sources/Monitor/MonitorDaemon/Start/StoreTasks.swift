@@ -16,6 +16,7 @@ enum StoreTasks {
     /// every start.
     static func makeStore(_ configuration: DaemonConfiguration, _ log: FileLog) throws {
         let directory = configuration.dataDirectory
+        try MonitorDirectory.refuseDanglingLink(in: directory)
         try discardUnfinishedStore(in: directory, log)
         if FileSystem.exists("\(directory)/store.db") {
             guard FileSystem.exists("\(directory)/store.db/CURRENT") else {
@@ -143,7 +144,21 @@ enum StoreTasks {
                 + "quorum; add --yes-i-really-mean-it to proceed")
     }
 
+    /// Finishes a move of the store that a kill or a power loss has interrupted.
+    static func finishMove(in path: String, _ log: FileLog) throws {
+        guard let directory = try? MonitorDirectory(path: path), let record = directory.unfinishedMove else {
+            return
+        }
+        log.note("finishing the interrupted move of the store from \(record.source)", level: -1)
+        do {
+            try StoreMove(directory).resume()
+        } catch let error as StoreError where !error.description.contains(record.description) {
+            throw UsageError("\(error); \(record)")
+        }
+    }
+
     static func requireStore(in directory: String) throws {
+        try MonitorDirectory.refuseDanglingLink(in: directory)
         do {
             _ = try FileStatus(of: "\(directory)/store.db")
         } catch {

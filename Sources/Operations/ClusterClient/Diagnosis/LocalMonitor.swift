@@ -31,6 +31,7 @@ struct LocalMonitor: Sendable {
             }?.keys[AuthEntityName(.mon)]?.key
         do {
             isRunning = try StoreHolder.find(of: "\(path)/store.db") != nil
+            checkLocation()
             try checkFiles(options)
             try readStore()
         } catch let error as StoreError where error.meansLostData && !isRunning {
@@ -48,6 +49,18 @@ struct LocalMonitor: Sendable {
                     .addressLost,
                     "its monmap has \(lost.socket.hostDescription), but no interface of this host does"
                 ))
+        }
+    }
+
+    private mutating func checkLocation() {
+        do {
+            try MonitorDirectory.refuseDanglingLink(in: path)
+        } catch {
+            faults.append((.storeMoved, "\(error)"))
+        }
+        let directory = try? MonitorDirectory(path: path)
+        if let text = directory?.unfinishedMove?.description ?? directory?.scratchWarning {
+            faults.append((.storeMoved, text))
         }
     }
 

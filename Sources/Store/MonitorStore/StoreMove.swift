@@ -1,0 +1,137 @@
+import ByteText
+import CephCommon
+import LevelDBWriter
+import SystemSupport
+
+/// Replaces the files of a database directory with those of another database. It needs no free space beyond that of the old files,
+/// and the directory itself stays, so it may be a mount point or the target of a link.
+///
+/// 1. A ``MoveRecord`` names the complete new database.
+/// 2. The old files are deleted, and the new ones are linked or copied in. They get the owner and mode of the old `CURRENT`.
+/// 3. The new `CURRENT` replaces the record, and the source is deleted.
+///
+/// After a kill or a power loss between 1 and 3, ``resume()`` repeats the steps from 2.
+package final class StoreMove {
+    private let directory: MonitorDirectory
+    private var lock: DatabaseLock
+    /// Called before every step. Tests copy the directories here, to see what a kill would leave.
+    package var willStep: () throws -> Void = {}
+
+    private var database: String { directory.database }
+
+    /// Locks the database.
+    package convenience init(_ directory: MonitorDirectory) throws {
+        try self.init(directory, lock: DatabaseDirectory.lock(directory.database))
+    }
+
+    init(_ directory: MonitorDirectory, lock: DatabaseLock) {
+        self.directory = directory
+        self.lock = lock
+    }
+
+    /// The free space that the disk will have without the database. Tables that a kept database shares stay allocated.
+    package var spaceWithoutDatabase: UInt64 {
+        let files = DatabaseDirectory.names(database).filter(DatabaseDirectory.isData)
+            .compactMap { try? FileStatus(of: "\(database)/\($0)") }
+        return files.filter { $0.linkCount == 1 }.reduce(DiskSpace(of: database)?.free ?? 0) {
+            $0 + UInt64($1.size)
+        }
+    }
+
+    /// Fails if the disk is too full even for the record, so that no long copy is made in vain.
+    package func requireSpaceForRecord() throws {
+        try translated { try MoveRecord.requireSpace(in: database) }
+    }
+
+    /// - Parameter source: a complete, closed and synced database; an absolute path, or one relative to the database.
+    package func run(from source: String) throws {
+        let record = MoveRecord(in: database, source: source)
+        let sourceLock = try DatabaseDirectory.lock(record.source)
+        defer { extendLifetime(sourceLock) }
+        try step(record.write)
+        try finish(record)
+    }
+
+    /// Finishes an interrupted move, if there is one.
+    package func resume() throws {
+        if let copy = directory.linkedScratchCopy { return try moveBack(linked: copy) }
+        guard let record = MoveRecord(in: database) else { return }
+        guard (try? FileStatus(notFollowing: record.source))?.isDirectory == true else {
+            throw StoreError(.notAStore, record.description)
+        }
+        let sourceLock = try DatabaseDirectory.lock(record.source)
+        defer { extendLifetime(sourceLock) }
+        try verify(record.source)
+        try finish(record)
+    }
+
+    /// Reads all of a source that has waited for an unknown time, because the move ends by deleting it.
+    private func verify(_ source: String) throws {
+        try SnapshotStore(path: source).forEach { _, _, _ in true }
+    }
+
+    private func finish(_ record: MoveRecord) throws {
+        do {
+            try StoreAccess.asProcessUser { try replaceFiles(withThoseOf: record.source) }
+        } catch let error as StoreError where MoveRecord(in: database) != nil {
+            let size = CephUnits.bytes(DatabaseDirectory.size(of: record.source))
+            let advice = error.isOutOfSpace ? ", once the disk has space for \(size)" : ""
+            throw StoreError(error.kind, "\(error); \(record)\(advice)")
+        }
+        try step { DatabaseDirectory.remove(record.source) }
+        if MoveRecord.isScratchCopy(record.source) {
+            try? FileSystem.removeDirectory(FileSystem.parent(of: record.source))
+        }
+    }
+
+    private func replaceFiles(withThoseOf source: String) throws {
+        let access = try StoreAccess(ofDatabase: database)
+        let names = try DatabaseDirectory.allNames(source).filter(DatabaseDirectory.isData)
+        let current = try translated { try FileSystem.contents(of: "\(source)/CURRENT", limit: 4096) }
+        for name in try DatabaseDirectory.allNames(database) where DatabaseDirectory.isData(name) {
+            try step { try FileSystem.remove("\(database)/\(name)") }
+        }
+        // Some file systems reuse freed blocks only after a commit of their journal.
+        try step { try FileSystem.syncDirectory(database) }
+        for name in names {
+            try step {
+                try DatabaseDirectory.linkOrCopy(name, from: source, to: database)
+                try access.apply(toFile: "\(database)/\(name)")
+            }
+        }
+        if let engine = DatabaseDirectory.engine(of: source) { try step { try directory.setBackend(engine) } }
+        try step { try FileSystem.syncDirectory(database) }
+        try step { try access.replace("\(database)/CURRENT", with: current) }
+    }
+
+    /// Version 0.9 left `store.db` as a link to the copy. A directory with a record takes the place of that link.
+    private func moveBack(linked copy: String) throws {
+        let home = "\(database).moving"
+        try? FileSystem.removeTree(home)
+        let needed = DatabaseDirectory.size(of: copy) + CompactionSpace.headroom
+        guard needed <= DiskSpace(of: FileSystem.parent(of: database))?.free ?? .max else {
+            throw StoreError(
+                .inputOutput,
+                "cannot move the store back from \(copy): \(FileSystem.parent(of: database)) needs \(CephUnits.bytes(needed)) "
+                    + "of free space; free some, and run compact again")
+        }
+        try verify(copy)
+        try step { try FileSystem.makeDirectory(home, mode: 0o700) }
+        let record = MoveRecord(in: home, source: copy)
+        try step { try FileSystem.write([], to: "\(home)/LOCK", mode: 0o600) }
+        try step(record.write)
+        try StoreAccess(ofDatabase: copy).apply(toDatabase: home)
+        let sourceLock = lock
+        defer { extendLifetime(sourceLock) }
+        lock = try DatabaseDirectory.lock(home)
+        try step { try DatabaseDirectory.exchange(database, home) }
+        try step { try FileSystem.syncDirectory(FileSystem.parent(of: database)) }
+        try step { try FileSystem.remove(home) }
+        try finish(record)
+    }
+
+    private func step(_ body: () throws -> Void) throws {
+        try willStep()
+        try translated(body)
+    }
+}
