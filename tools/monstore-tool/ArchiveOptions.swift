@@ -27,6 +27,8 @@ enum ArchiveOptions {
         // Each frame briefly needs many megabytes. malloc must keep that memory, because mapping it again takes longer than
         // reading the frame.
         for setting in [M_MMAP_THRESHOLD, M_TRIM_THRESHOLD] { _ = mallopt(setting, 1 << 30) }
+        let secret = try secret
+        if let warning = secret?.warning { Terminal.note(warning) }
         return try Archive(path: path, secret: secret)
     }
 

@@ -17,6 +17,8 @@ package final class ArchiveKeys {
         case keyFile([UInt8])
         /// Text that an editor has saved with a byte order mark, which is not part of the passphrase.
         case markedText(passphrase: [UInt8], file: [UInt8])
+        /// A certificate, a public key or a keyring, whose first line is no secret. Earlier versions took it as a passphrase.
+        case publicText(passphrase: [UInt8], file: [UInt8])
 
         private static let byteOrderMark: [UInt8] = [0xef, 0xbb, 0xbf]
 
@@ -30,12 +32,39 @@ package final class ArchiveKeys {
                 && text.allSatisfy { $0 >= 0x20 || [0x09, 0x0a, 0x0d].contains($0) }
             if text.firstRange(of: Array("PRIVATE KEY-----".utf8)) != nil {
                 self = .privateKey(text)
+            } else if isText ? Self.isPublic(text) : Self.isDER(contents) {
+                self = .publicText(passphrase: isText ? Self.firstLine(of: text) : contents, file: contents)
             } else if !isText {
                 self = .keyFile(contents)
             } else {
                 let line = Self.firstLine(of: text)
                 self = text == contents ? .passphrase(line) : .markedText(passphrase: line, file: contents)
             }
+        }
+
+        /// The warning for an existing archive that this secret opens; nil if the secret can be trusted.
+        package var warning: String? {
+            guard case .publicText = self else { return nil }
+            return
+                "warning: the --archive-key file is a certificate, a public key or a keyring, so others may know this "
+                + "archive's passphrase, and it holds every key of the cluster. Start a new archive with a real passphrase, "
+                + "and delete this one"
+        }
+
+        private static func isPublic(_ text: [UInt8]) -> Bool {
+            let lines = String(decoding: text, as: UTF8.self).split(whereSeparator: \.isNewline)
+                .map { $0.filter { !$0.isWhitespace } }
+            let isKeyring = lines.contains { $0.hasPrefix("[") } && lines.contains { $0.hasPrefix("key=") }
+            return isKeyring || lines.contains { $0.hasPrefix("-----BEGIN") }
+                || ["ssh-rsaAAAA", "ssh-ed25519AAAA", "ecdsa-sha2-"].contains {
+                    lines.first?.hasPrefix($0) == true
+                }
+        }
+
+        /// A binary certificate is a sequence of the file's length, which begins with another sequence.
+        private static func isDER(_ bytes: [UInt8]) -> Bool {
+            bytes.count > 6 && bytes.starts(with: [0x30, 0x82]) && bytes[4] == 0x30
+                && Int(bytes[2]) << 8 | Int(bytes[3]) == bytes.count - 4
         }
 
         private static func firstLine(of bytes: [UInt8]) -> [UInt8] {
@@ -50,8 +79,8 @@ package final class ArchiveKeys {
             case .privateKey(let text): return try SealedBytes.open(sealed, .privateKey(text))
             case .passphrase(let text): (current, earlier) = (text, [Self.byteOrderMark + text])
             case .keyFile(let file): (current, earlier) = (file, [Self.firstLine(of: file)])
-            case .markedText(let text, let file):
-                (current, earlier) = (text, [Self.firstLine(of: file), file])
+            case .markedText(let text, let file), .publicText(let text, let file):
+                (current, earlier) = (text, [Self.firstLine(of: file), file, Self.byteOrderMark + text])
             }
             do {
                 return try SealedBytes.open(sealed, .passphrase(current))
@@ -72,6 +101,11 @@ package final class ArchiveKeys {
                     "the passphrase is empty; put it in the first line of the --archive-key file")
             case .passphrase(let bytes), .keyFile(let bytes), .markedText(let bytes, _):
                 return .passphrase(bytes)
+            case .publicText:
+                throw StoreError(
+                    .unsupported,
+                    "the --archive-key file is a certificate, a public key or a keyring, whose first line is no secret; "
+                        + "pass a certificate with --recipient, or a file with a passphrase")
             case .privateKey:
                 throw StoreError(
                     .unsupported,

@@ -19,6 +19,25 @@ import Testing
         try #require(process.terminationStatus == 0)
     }
 
+    @Test(arguments: [
+        "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n", "[mon.]\r\n\tkey = AQA2gwFr\r\n",
+        "# the cluster\n[client.admin]\nkey=AQA2gwFr\n", "ssh-ed25519 AAAAC3Nz operator\n",
+    ])
+    func `A file whose first line is no secret encrypts no new archive, and opens an old one`(text: String)
+        throws
+    {
+        let secret = ArchiveKeys.Secret(contents: Array(text.utf8))
+        #expect(throws: StoreError.self) { try ArchiveWriter(path: scratch.path, secret: secret) }
+        var cluster = RecordedCluster(seed: 1)
+        _ = try cluster.commit()
+        let line = Array(text.utf8.prefix { $0 >= 0x20 })
+        try cluster.copy(to: ArchiveWriter(path: scratch.path, secret: .passphrase(line)))
+        #expect(
+            try Archive(path: scratch.path, secret: secret).state(at: nil).store.contents()
+                == cluster.states.last?.contents)
+        #expect(secret.warning != nil && ArchiveKeys.Secret(contents: Array("[horse]\n".utf8)).warning == nil)
+    }
+
     @Test func `An archive with a passphrase opens only with that passphrase`() throws {
         let secret = ArchiveKeys.Secret(contents: Array("correct horse\n".utf8))
         var cluster = RecordedCluster(seed: 1)
