@@ -12,6 +12,7 @@ package struct Planner {
     private var runner: CommandRunner
     private var assessment: RiskAssessment
     private var steps: [PlanStep] = []
+    private var unplannedIndex: Int?
     private var notes: [String] = []
     /// The OSDs that commands have created. Each boots once it has a CRUSH location.
     private var newOSDs: Set<Int32> = []
@@ -44,6 +45,7 @@ package struct Planner {
     }
 
     private var hardware: HardwareEvents { HardwareEvents(sandbox: sandbox) }
+    private var firstUnplanned: String? { unplannedIndex.map { steps[$0].title } }
     private var hasStopped: Bool { steps.last.map { $0.verdict.isRefusal || $0.verdict == .notRun } ?? false }
 
     private mutating func run(_ request: PlanRequest) throws {
@@ -62,6 +64,7 @@ package struct Planner {
             previous = family
             let map = sandbox.osdMap
             steps.append(hasStopped ? runner.notRun(command) : try run(command))
+            if unplannedIndex == nil, steps.last?.verdict == .unsupported { unplannedIndex = steps.count - 1 }
             if command.isAcknowledged { notes.append("Lines marked 'plan: harmless' are taken on trust.") }
 
             assessment.noteStep(from: map, to: sandbox.osdMap)
@@ -96,7 +99,7 @@ package struct Planner {
         case .event(let event): return PlanStep(command, .simulated, try simulate(event))
         case .ceph, .bare:
             let map = sandbox.osdMap
-            let (step, accepted) = try runner.run(command)
+            let (step, accepted) = try runner.run(command, after: firstUnplanned)
             if let accepted {
                 try assessment.noteCommand(accepted)
                 try simulateDaemons(after: accepted, on: map)

@@ -43,6 +43,19 @@ final class RunbookTests {
             ]))
     }
 
+    @Test func `a command is not called refused if a line that is not judged may enable it`() throws {
+        let destroy = "ceph osd destroy 1 --yes-i-really-mean-it"
+        #expect(try cluster.plan(destroy).verdicts == [.refused(code: -16)])
+        let report = try cluster.plan("systemctl stop ceph-osd@1", destroy, "ceph osd set nout")
+        #expect(report.verdicts == [.unsupported, .unsupported, .refused(code: -22)])
+        #expect(report.steps[1].message.contains("line 1"))
+    }
+
+    @Test func `OSDs outside the public network stop I/O only when they restart`() {
+        let risk = PlanRisk(severity: .outage, code: "OSD_UNREACHABLE", message: "3 osds are not reachable")
+        #expect(risk.condition?.contains("restarts") == true)
+    }
+
     @Test func `other shell lines are listed without their arguments, and the plan goes on`() throws {
         let report = try cluster.plan(
             "sleep 5", "TOKEN=hunter2 deploy", "echo hunter2 | tee x", "# plan: wiat", "ceph osd out 1")

@@ -63,6 +63,7 @@ struct PlanRisk: Sendable {
         "FS_DATA_POOL_REMOVED": "a file layout names the pool",
         "FS_LIMIT_LOWERED": "a client exceeds the new limit",
         "OSD_TOO_OLD": "PGs need an OSD that has not been upgraded",
+        "OSD_UNREACHABLE": "an OSD restarts on a host without an address in public_network",
         "SITE_WITHOUT_MONITOR": "a PG must peer while a site has no monitor",
     ]
 

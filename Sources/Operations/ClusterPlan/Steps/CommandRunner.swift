@@ -17,7 +17,10 @@ struct CommandRunner {
     }
 
     /// - Returns: also the arguments, if the monitor has accepted the command.
-    mutating func run(_ command: PlannedCommand) throws -> (step: PlanStep, accepted: CommandArguments?) {
+    /// - Parameter unplanned: the title of an earlier step that could not be planned.
+    mutating func run(_ command: PlannedCommand, after unplanned: String?) throws -> (
+        step: PlanStep, accepted: CommandArguments?
+    ) {
         let family = command.words.first ?? ""
         if family == "tell" || family == "daemon" {
             return (
@@ -44,7 +47,12 @@ struct CommandRunner {
             // Programs such as `rbd` share their names with manager modules.
             return (PlanStep(command, .unsupported, "not a command of this cluster"), nil)
         } catch let error as CommandError {
-
+            // Only these errors do not depend on what that step does to the cluster.
+            if let unplanned, !["EINVAL", "EPERM", "EACCES"].contains(error.name) {
+                let message =
+                    "depends on \(unplanned); describe it with '# plan: …'\nwithout it: Error \(error.name): \(error.status)"
+                return (PlanStep(command, .unsupported, message, arguments: known), nil)
+            }
             if source.commands == nil, error.status.hasPrefix("no valid command found") {
                 notes.append("Commands of manager modules, such as orch and balancer, cannot be planned.")
             }
