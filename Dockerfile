@@ -12,8 +12,13 @@ WORKDIR /src
 COPY tools/setup tools/setup
 COPY tools/lib/script.sh tools/lib/script.sh
 RUN tools/setup && apt-get install --yes --no-install-recommends help2man
-COPY . .
+# The programs' layer has no pages or settings, so that editing those does not repeat the build.
+COPY Package.swift LICENSE NOTICE ./
+COPY Sources Sources
+COPY Tests Tests
+COPY tools tools
 RUN tools/release --untested
+COPY . .
 RUN tools/package
 
 # To export only the programs and their licenses: docker build --target programs --output DIRECTORY .

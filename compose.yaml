@@ -3,8 +3,9 @@
 #   docker compose up --detach
 #   docker compose exec mon-a monctl status
 x-monitor: &monitor
-  build: .
+  # Only the service keys builds the image. Docker can refuse several builds of one tag at once.
   image: swift-ceph-mon
+  pull_policy: never
   restart: unless-stopped
   depends_on: {keys: {condition: service_completed_successfully}}
 
@@ -17,6 +18,7 @@ services:
   keys:
     image: swift-ceph-mon
     build: .
+    pull_policy: never
     entrypoint: [sh, -c, 'test -e "$$0" || swift-ceph-mon --generate-keyring "$$0" --release tentacle', /var/lib/ceph/keyring]
     healthcheck: {disable: true}
     network_mode: none

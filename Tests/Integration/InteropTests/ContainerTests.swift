@@ -8,7 +8,7 @@ import Testing
     private final class Container {
         let directory: TemporaryDirectory
         /// A loopback address on which the monitor can use the default ports.
-        let address: String
+        var address: String
         let metrics: String
         private var process: Process?
         private static let package = URL(fileURLWithPath: Fixtures.directory)
@@ -79,6 +79,18 @@ import Testing
         #expect(try container.monctl("config-key", "get", "k").text == "kept\n")
         #expect(try container.monctl("fsid").text == fsid)
         #expect(try container.monctl("-s").text.contains("mon: 1 daemons, quorum a"))
+    }
+
+    @Test func `a single monitor follows its container to another address, and keeps its data`() throws {
+        let container = try Container()
+        try container.startAndWait()
+        #expect(try container.monctl("config-key", "set", "k", "kept").status == 0)
+        container.stop()
+        container.address = try Container().address
+        try container.startAndWait()
+        #expect(try container.monctl("config-key", "get", "k").text == "kept\n")
+        let names = try FileManager.default.contentsOfDirectory(atPath: "\(container.directory.path)/mon.a")
+        #expect(names.filter { $0.hasPrefix("store.db") } == ["store.db"])
     }
 
     @Test func `a new cluster accepts only aes256k keys, and has no authentication warnings`() throws {
