@@ -88,7 +88,7 @@ struct ServiceReferences {
             Finding(
                 missing.count == running.count ? .info : .warning, "auth",
                 "\(first) is running without a key\(andOthers(missing.count))",
-                fix: .advice("ceph auth import -i KEYRING"))
+                fix: .advice("ceph auth add NAME -i KEYRING CAPABILITIES"))
         ]
     }
 }

@@ -87,6 +87,12 @@ import Testing
         #expect(try contents() == before)
     }
 
+    @Test func `The next steps keep removed monitors from starting at a reboot`() throws {
+        try Tool.run(store, "monmap", "--add", "b=10.0.0.2", "--add", "c=10.0.0.3")
+        let result = try Tool.run(store, "monmap", "--only", "a", "--yes")
+        #expect(result.text.contains("systemctl disable --now ceph-mon@b ceph-mon@c"), "\(result.text)")
+    }
+
     @Test(arguments: [
         ("cephadm", "systemctl start ceph-062ada58-4365-4029-9b20-10746b4db03b@mon.a"),
         ("rook", "patch configmap rook-ceph-mon-endpoints"), ("proxmox", "/etc/pve/ceph.conf"),

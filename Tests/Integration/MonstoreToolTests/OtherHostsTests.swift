@@ -142,5 +142,6 @@ import Testing
         #expect(calls.last?.contains("rollout restart deployment rook-ceph-mon-a") == true, "\(calls)")
         let next = result.text.split(separator: "next:").last ?? ""
         #expect(next.contains("operator --replicas=1") && !next.contains("operator --replicas=0"), "\(next)")
+        #expect(next.contains("rook-ceph-mds") && next.contains("restart every client"), "\(next)")
     }
 }

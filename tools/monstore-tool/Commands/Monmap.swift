@@ -222,8 +222,9 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
         }
         Terminal.print("\nnext:")
         let others = new.ranks.filter { $0 != member && old.contains($0) }
+        let gone = old.ranks.filter { !new.contains($0) }
         var steps = (deployment ?? Deployment(dataDirectory: dataDirectory))
-            .steps(startOf: member ?? "NAME", new, isMoved: isMoved)
+            .steps(startOf: member ?? "NAME", new, isMoved: isMoved, retiring: gone)
         if isMoved { steps += try networkSteps(SnapshotStore(path: directory.database)) }
         if !others.isEmpty {
             steps.insert(
@@ -237,7 +238,6 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
             steps += SuspendedStretchMode(new, osdMap)?.steps ?? []
         }
         for (number, step) in steps.enumerated() { Terminal.print("  \(number + 1). \(step)") }
-        let gone = old.ranks.filter { !new.contains($0) }
         if !gone.isEmpty {
             Terminal.print(
                 "Never start \(gone.joined(separator: " or ")) again with the old store: "

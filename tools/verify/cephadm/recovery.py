@@ -25,6 +25,8 @@ class Operator:
             r"on every other host that had a monitor: (.*)": self._disable_monitors,
             r"set in (\S+) and (\S+) on every host: (mon_host = .*)": self._set_mon_host,
             r"restart all OSDs, managers and MDSs after changing mon_host: .*": self._require_stopped_daemons,
+            r"on every host, restart managers, MDSs and gateways: (.*)": self._run_everywhere,
+            r"restart every client .*": self._restart_clients,
             r"on every host, to start managers and OSDs: (.*)": self._run_everywhere,
             r"to keep the daemons' image: (.*)": self._run,
             r"with the monitors' subnet: (.*)": lambda command: self._run(command.replace("SUBNET", "10.77.0.0/24")),
@@ -98,9 +100,10 @@ class Operator:
         self._run("ceph config set mgr mgr/cephadm/stray_daemon_check_interval 10")
         for command in re.findall(r"^ +(ceph (?:mon|config) set .*)$", self._losses, flags=re.MULTILINE):
             self._run(command)
-        if "restart or remount" in self._losses:
-            self._load.stop()
-            self._load.start()
+
+    def _restart_clients(self) -> None:
+        self._load.stop()
+        self._load.start()
 
 
 def destroy_stores(cluster: Cluster) -> None:

@@ -96,14 +96,9 @@ package enum Deployment: String, CaseIterable, Sendable {
 
     /// Returns the operator's steps for bringing a cluster up on a recovered store.
     package func rescueSteps(_ rescue: Rescue, startOf name: String) -> [String] {
-        var steps = steps(startOf: name, rescue.monMap, isMoved: rescue.hasNewAddress)
-        let former = rescue.formerMonitors
-        if !former.isEmpty {
-            let hosts =
-                self == .rook ? "" : "on the hosts of \(former.map { "mon.\($0)" }.joined(separator: ", ")): "
-            // Rook's operator would recreate the deployments, so it is stopped first.
-            steps.insert(hosts + disableCommand(former, of: rescue.monMap), at: self == .rook ? 1 : 0)
-        } else if !rescue.hasOldMonMap, self != .rook {
+        var steps = steps(
+            startOf: name, rescue.monMap, isMoved: rescue.hasNewAddress, retiring: rescue.formerMonitors)
+        if rescue.formerMonitors.isEmpty, !rescue.hasOldMonMap, self != .rook {
             steps.insert(
                 "on every other host that had a monitor: \(disableCommand(["NAME"], of: rescue.monMap))",
                 at: 0)
@@ -112,7 +107,7 @@ package enum Deployment: String, CaseIterable, Sendable {
             // The last step consists of `ceph orch` commands, which hang until a manager runs.
             let start = "on every host, to start managers and OSDs: \(startOSDsCommand(in: rescue.monMap))"
             let setup = rescue.hasConfiguration ? [] : Self.cephadmSetupSteps(name, rescue.monMap)
-            steps.insert(contentsOf: [start] + setup, at: steps.count - 1)
+            steps.insert(contentsOf: [restartDaemonsStep(rescue.monMap), start] + setup, at: steps.count - 1)
         } else {
             if self == .rook {
                 steps.append(
@@ -120,8 +115,47 @@ package enum Deployment: String, CaseIterable, Sendable {
             }
             steps.append(
                 "\(self == .rook ? "" : "on every host with OSDs: ")\(startOSDsCommand(in: rescue.monMap))")
+            steps.append(restartDaemonsStep(rescue.monMap))
         }
-        return steps
+        return steps + [restartClientsStep]
+    }
+
+    /// Running daemons and clients hold tickets whose keys a recovered store may not have, and then hang without an error.
+    private func restartDaemonsStep(_ map: MonMap) -> String {
+        let units: [String]
+        switch self {
+        case .systemd, .proxmox:
+            units = ["ceph-mgr", "ceph-mds", "ceph-radosgw", "ceph-rbd-mirror", "cephfs-mirror"].map {
+                "'\($0)@*'"
+            }
+        case .cephadm:
+            units = ["mgr", "mds", "rgw", "nfs", "iscsi", "nvmeof", "smb", "rbd-mirror", "cephfs-mirror"]
+                .map { "'ceph-\(map.fsid)@\($0).*'" }
+        case .microceph:
+            return
+                "on every host, restart managers, MDSs and gateways: snap restart microceph.mgr microceph.mds microceph.rgw"
+        case .rook:
+            let names = ["mgr", "mds", "rgw", "nfs", "rbd-mirror", "fs-mirror"].map { "rook-ceph-\($0)" }
+            return
+                "restart managers, MDSs and gateways: kubectl -n rook-ceph delete pod -l 'app in (\(names.joined(separator: ",")))'"
+        }
+        return
+            "on every host, restart managers, MDSs and gateways: systemctl try-restart \(units.joined(separator: " "))"
+    }
+
+    private var restartClientsStep: String {
+        let how =
+            switch self {
+            case .proxmox:
+                "stop and start each VM and container that has a disk on Ceph (a reboot inside it is not enough), and "
+                    + "unmount each CephFS under /mnt/pve with 'umount -fl'"
+            case .rook:
+                "drain and reboot each node that has a Ceph volume mounted, and delete the pods of the CSI provisioners"
+            case .systemd, .cephadm, .microceph:
+                "stop and start each VM and program that uses Ceph, such as NFS and SMB servers; map each RBD device "
+                    + "again; remount each CephFS"
+            }
+        return "restart every client that ran before the recovery, because its tickets may be invalid: \(how)"
     }
 
     /// Returns the steps that replace cephadm's settings, SSH key, hosts and service specifications, which were config-keys.
@@ -146,7 +180,20 @@ package enum Deployment: String, CaseIterable, Sendable {
     ///   - name: the monitor's name.
     ///   - map: the new members.
     ///   - isMoved: whether any member has a new address.
-    package func steps(startOf name: String, _ map: MonMap, isMoved: Bool) -> [String] {
+    ///   - retired: the former members, which must not start again.
+    package func steps(startOf name: String, _ map: MonMap, isMoved: Bool, retiring retired: [String])
+        -> [String]
+    {
+        var steps = startSteps(name, map, isMoved: isMoved)
+        guard !retired.isEmpty else { return steps }
+        let hosts =
+            self == .rook ? "" : "on the hosts of \(retired.map { "mon.\($0)" }.joined(separator: ", ")): "
+        // Rook's operator would recreate the deployments, so it is stopped first.
+        steps.insert(hosts + disableCommand(retired, of: map), at: self == .rook ? 1 : 0)
+        return steps
+    }
+
+    private func startSteps(_ name: String, _ map: MonMap, isMoved: Bool) -> [String] {
         let hosts = map.ranks.compactMap { map.monitors[$0]?.publicAddresses.withoutNonces }
         let monHost = "mon_host = \(hosts.joined(separator: ","))"
         let clients =

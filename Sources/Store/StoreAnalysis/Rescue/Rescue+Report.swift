@@ -220,6 +220,9 @@ extension Rescue {
         }
     }
 
+    /// `auth import` would refuse most keyrings, because they have no capabilities.
+    private static let addKeyCommand = "ceph auth add client.NAME -i KEYRING mon 'CAPS' osd 'CAPS'"
+
     private var missingKeys: [RescueLoss] {
         var losses: [RescueLoss] = []
         let osds = osdMap.osdNumbers.filter { osd in
@@ -233,19 +236,17 @@ extension Rescue {
                 RescueLoss(
                     what: "the keys of \(names)",
                     meaning:
-                        "these OSDs cannot authenticate: pass their data directories too (to rescue, with --keyrings), or import each key",
-                    commands: ["ceph auth import -i /var/lib/ceph/osd/ceph-N/keyring"]))
+                        "these OSDs cannot authenticate: pass their data directories too (to rescue, with --keyrings), or add each key",
+                    commands: [
+                        "ceph auth add osd.N -i /var/lib/ceph/osd/ceph-N/keyring mon 'allow profile osd' mgr 'allow profile osd' osd 'allow *'"
+                    ]))
         }
         if authKeys.source == nil {
             losses.append(
                 RescueLoss(
                     what: "the keys of clients whose keyrings were not given",
-                    meaning: "import each client's keyring (with its capabilities), or create new keys",
-                    commands: ["ceph auth import -i /etc/ceph/ceph.client.NAME.keyring"]))
-            losses.append(
-                RescueLoss(
-                    what: "the rotating keys of cephx tickets",
-                    meaning: "clients that are still running cannot reconnect; restart or remount them"))
+                    meaning: "add each client's key with the capabilities that it needs, or create new keys",
+                    commands: [Self.addKeyCommand]))
         }
         if !authKeys.guessed.isEmpty {
             losses.append(
@@ -259,8 +260,8 @@ extension Rescue {
                 RescueLoss(
                     what: "\(authKeys.leftOut.map(\.description).joined(separator: ", ")): in keyrings only",
                     meaning:
-                        "they are not in the newest auth database, or their capabilities are unknown. To add them, run "
-                        + "ceph auth import"))
+                        "they are not in the newest auth database, or their capabilities are unknown. Add those that are in use",
+                    commands: [Self.addKeyCommand]))
         }
         return losses
     }
@@ -278,7 +279,8 @@ extension Rescue {
             "the old keys of", authKeys.replaced, "their keyrings have newer keys, which take precedence")
             + loss(
                 "other keys of", authKeys.disputed,
-                "some of their keyrings differ from the new store, and will not work. To use one of those, run "
+                "some of their keyrings differ from the new store, and will not work. To use one of those, "
+                    + "give it the caps lines that `ceph auth get` shows, and run "
                     + "`ceph -n mon. -k DATA_DIRECTORY/keyring auth import -i KEYRING`")
     }
 
