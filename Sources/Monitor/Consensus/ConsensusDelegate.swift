@@ -8,6 +8,8 @@ import NIOCore
 package protocol ConsensusDelegate: AnyObject {
     /// The metadata that the member sends with its vote.
     var ownMetadata: DaemonMetadata { get }
+    /// How far the member lets the cluster rise.
+    var releaseLimit: ReleaseLimit { get }
     /// The command descriptions that a new leader sends to its peons.
     var encodedCommandDescriptions: ByteBuffer { get }
     /// The prefixes with keys that a ceph-mon of this cluster probably does not scrub.

@@ -33,15 +33,6 @@ extension Monitor {
         }
     }
 
-    /// The installed version, if its ceph-mon would raise the cluster's release or features. Ceph skips at most one release.
-    var installedUpgrade: ProgramVersion? {
-        guard let installed = installedVersion,
-            (0...2).contains(Int(installed.release.rawValue) - Int(release.rawValue))
-        else { return nil }
-        return installed.release > release
-            || !monmap.requiredFeatures.isSuperset(of: .backported(to: installed.numbers)) ? installed : nil
-    }
-
     /// The newest version of the cluster's release that a ceph-mon or a manager runs. Upgrades begin with these
     /// daemons.
     var versionOfCephDaemons: ProgramVersion? {

@@ -42,6 +42,8 @@ package final class Monitor {
     package internal(set) var version = ProgramVersion.typical(of: .pacific)
     /// The version of the Ceph programs on this host; nil if there are none. Set before the monitor loads.
     package var installedVersion: ProgramVersion?
+    /// The release that the operator declined when this monitor's store was created. Set before the monitor loads.
+    package var declinedRelease: CephRelease?
     /// Handles `ceph tell` commands for this process.
     package var onTell: TellHandler?
     /// Called when options have changed, by the cluster's configuration or by a command to this monitor

@@ -179,7 +179,7 @@ package final class MonitorDaemon: @unchecked Sendable {
             name: configuration.id, monmap: monmap, environment: environment,
             options: configuration.options)
         monitor.sessionLimit = descriptors.sockets.peers
-        monitor.installedVersion = DeclinedRelease(configuration: configuration).versionToFollow(from: monmap)
+        monitor.adoptReleases(of: configuration)
         environment.transactionDump = openTransactionDump()
         let auth = monitor.services.auth
         auth.keyring = configuration.monitorKeyring

@@ -65,6 +65,26 @@ struct RealHostTests {
             restart; monctl osd set noout; monctl mon dump | grep '(reef)'
             echo tentacld > ceph-a/declined_release
             restart; monctl osd unset noout; monctl mon dump | grep '(reef)'
+            monctl config-key get swift-ceph-mon/declined_release | grep tentacle
+            rm ceph-a/declined_release
+            restart; monctl osd set noout; monctl mon dump | grep '(reef)'
+            """)
+    }
+
+    @Test func `the release follows the host's ceph-mon, and a rise is predicted and logged`() throws {
+        try expectSuccess(
+            """
+            install_mon() { printf '#!/bin/sh\\n%s\\n' "$1" > bin/ceph-mon; chmod +x bin/ceph-mon; }
+            install_ceph 18.2.7; mon --mkfs; mon; monctl osd set noout
+            install_ceph 20.2.4
+            for script in 'echo "ceph version 18.2.7 (0) reef (stable)"' 'exit 127'; do
+                install_mon "$script"
+                mon --check | grep 'release: ok: stays at reef'
+                restart; monctl osd set noin; monctl osd unset noin; monctl mon dump | grep '(reef)'
+            done
+            install_mon 'echo "ceph version 20.2.4 (0) tentacle (stable)"'
+            mon --check | grep 'release: warning: .* from reef to tentacle'
+            restart; within sh -c 'monctl log last 100 | grep "risen from reef to tentacle"'
             """)
     }
 

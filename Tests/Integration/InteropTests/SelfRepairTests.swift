@@ -114,14 +114,18 @@ struct SelfRepairTests {
 
     @Test func `a store that is a link is repaired in its place`() async throws {
         let (cluster, ledger) = try await makeCluster(engine: "rocksdb")
-        let (database, target) = ("\(cluster.dataDirectory("c"))/store.db", "\(cluster.directory.path)/elsewhere")
+        let (database, target) = (
+            "\(cluster.dataDirectory("c"))/store.db", "\(cluster.directory.path)/elsewhere"
+        )
         cluster.kill("c")
         try Program.run("sh", ["-c", "mv $0 $1; ln -s $1 $0; echo garbage > $1/CURRENT", database, target])
         try cluster.start("c")
         try waitForIntactStore(of: "c", cluster)
         try await ledger.verify(via: "c", of: cluster, "after the repair")
         #expect(try FileManager.default.destinationOfSymbolicLink(atPath: database) == target)
-        #expect(try String(contentsOfFile: "\(target)/store.db.corrupt-1/CURRENT", encoding: .utf8) == "garbage\n")
+        #expect(
+            try String(contentsOfFile: "\(target)/store.db.corrupt-1/CURRENT", encoding: .utf8) == "garbage\n"
+        )
     }
 
     @Test(arguments: ["leveldb", "rocksdb"])

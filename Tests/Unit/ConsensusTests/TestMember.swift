@@ -57,6 +57,7 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
 
     var sites: [Set<Int>] { network.sites }
     let ownMetadata = DaemonMetadata([MonitorProgram.metadataKey: "test"])
+    var releaseLimit: ReleaseLimit { ReleaseLimit(of: member.program) }
     let encodedCommandDescriptions = ByteBuffer()
     let prefixesUnknownToPeers: Set<String> = []
     let encodedFeatureMap = ByteBuffer()

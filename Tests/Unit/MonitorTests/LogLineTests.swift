@@ -69,8 +69,12 @@ import Testing
         #expect(!environment.lines.contains { $0.contains("secret") })
     }
 
-    @Test(arguments: [(CephRelease.reef, #"cmd=[{"prefix": "fsid"}]: dispatch"#), (.tentacle, #"cmd={"prefix": "fsid"} : dispatch"#)])
-    func `an audit line has the format of the cluster's release`(release: CephRelease, ending: String) throws {
+    @Test(arguments: [
+        (CephRelease.reef, #"cmd=[{"prefix": "fsid"}]: dispatch"#),
+        (.tentacle, #"cmd={"prefix": "fsid"} : dispatch"#),
+    ])
+    func `an audit line has the format of the cluster's release`(release: CephRelease, ending: String) throws
+    {
         let (monitor, environment) = try TestEnvironment.newCluster(release: release)
         let session = Session(connection: ConnectionID(11), name: EntityName(.client, 11))
         session.caps = .allowAll

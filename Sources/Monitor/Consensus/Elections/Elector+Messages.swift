@@ -6,9 +6,9 @@ import CephMessages
 extension Elector {
     /// The vote that this monitor casts for itself.
     var ownVote: Voter {
-        Voter(
-            features: member.program.features, monFeatures: member.program.monFeatures,
-            release: member.program.newest,
+        let limit = member.delegate.releaseLimit
+        return Voter(
+            features: member.program.features, monFeatures: limit.features, release: limit.release,
             metadata: member.delegate.ownMetadata.values, terms: ownTerms, arrival: environment.monotonicTime)
     }
 

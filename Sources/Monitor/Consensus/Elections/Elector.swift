@@ -182,8 +182,11 @@ package final class Elector {
         votedFor = candidate
         environment.log(10, .mon, "election: voting for rank \(candidate) in epoch \(epoch)")
         var reply = message(.ack)
-        reply.metadata = member.delegate.ownMetadata.values
-        PeerCodec.add(ownTerms, toVote: &reply)
+        let vote = ownVote
+        reply.metadata = vote.metadata
+        reply.monRelease = vote.release
+        reply.monFeatures = vote.monFeatures
+        PeerCodec.add(vote.terms, toVote: &reply)
         send(reply, to: candidate)
     }
 

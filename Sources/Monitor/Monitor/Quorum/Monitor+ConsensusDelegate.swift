@@ -8,6 +8,7 @@ import NIOCore
 
 extension Monitor: ConsensusDelegate {
     package var ownMetadata: DaemonMetadata { MonitorMetadataStore(monitor: self).own }
+    package var releaseLimit: ReleaseLimit { ReleaseChoice(monitor: self).limit }
     package var sites: [Set<Int>] { services.osdMaps.sites.ranks }
     package var encodedFeatureMap: ByteBuffer { encoded(sessionTable.featureMap) }
 
@@ -44,6 +45,7 @@ extension Monitor: ConsensusDelegate {
         forwarder.quorumFormed()
         if isLeader { MonitorMetadataStore(monitor: self).propose(metadata) }
         services.activate()
+        ReleaseChoice(monitor: self).store(requestsIn: metadata.values)
         gate.wakeQuorumWaiters(.ready)
         paxos.waitForActive { [self] reason in
             guard reason == .ready else { return }

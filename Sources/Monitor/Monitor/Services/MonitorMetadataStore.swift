@@ -15,7 +15,8 @@ struct MonitorMetadataStore: MonitorComponent {
         values["ceph_version_short"] = values["ceph_version_short"] ?? monitor.version.short
         values["ceph_release"] = monitor.version.release.name
         if !monitor.member.program.isCephMon { values[MonitorProgram.metadataKey] = "swift-ceph-mon" }
-        values[MonitorProgram.upgradeKey] = monitor.installedUpgrade?.short
+        values[MonitorProgram.upgradeKey] = ReleaseChoice(monitor: monitor).installedUpgrade?.short
+        values[ReleaseChoice.requestKey] = ReleaseChoice(monitor: monitor).request?.name
         values["addrs"] = "\(monmap.monitors[monitor.name]?.publicAddresses ?? EntityAddressVector())"
         return DaemonMetadata(values)
     }

@@ -57,6 +57,7 @@ struct ReplacementCheck {
         checkKey(of: monitor, keyring ?? configuration.monitorKeyring)
         checkOptions(monitor.options)
         checkWayBack(monitor, engine: directory.engine)
+        checkRelease(monitor)
         add("peers", .unchecked, "no other monitor was contacted; run 'monctl doctor'")
     }
 
@@ -164,6 +165,21 @@ struct ReplacementCheck {
         let ignored = options.withoutEffect.filter { !options.unsupported.contains($0) }
         if !ignored.isEmpty { add("options", .warning, "without effect: \(ignored.joined(separator: ", "))") }
         if findings.count == count { add("options", .passed, "none of the options without effect is set") }
+    }
+
+    private mutating func checkRelease(_ monitor: Monitor) {
+        monitor.adoptReleases(of: configuration)
+        do {
+            guard let rise = try ReleaseChoice(monitor: monitor).expectedRise() else {
+                return add(
+                    "release", .passed,
+                    "stays at \(monitor.release), with the other monitors' last known versions")
+            }
+            add(
+                "release", .warning,
+                "after this start, the cluster rises \(rise) for good, unless another monitor's host has an older Ceph"
+            )
+        } catch { add("release", .unchecked, "\(error)") }
     }
 
     private mutating func checkWayBack(_ monitor: Monitor, engine: StoreEngine) {

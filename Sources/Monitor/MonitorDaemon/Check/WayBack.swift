@@ -17,6 +17,10 @@ enum WayBack: Equatable {
             self = .unknown("no 'ceph' command in PATH names the installed version")
             return
         }
+        guard installed.release != .unknown else {
+            self = .unknown("'ceph-mon --version' names no known release")
+            return
+        }
         let (name, release) = ("ceph-mon \(version.short)", installed.release)
         let lacking = monmap.requiredFeatures.intersection(.ofPointReleases).subtracting(
             .backported(to: version.numbers))
@@ -37,10 +41,10 @@ enum WayBack: Equatable {
 
     /// Also judges the files and keys that ceph-mon would read.
     init(for monitor: Monitor, _ configuration: DaemonConfiguration, engine: StoreEngine) {
+        let installed = configuration.installed?.ofMonitor()
         self.init(
-            to: configuration.installed, monmap: monitor.monmap, engine: engine,
-            directory: configuration.dataDirectory)
-        guard case .open = self, let version = configuration.installed?.version,
+            to: installed, monmap: monitor.monmap, engine: engine, directory: configuration.dataDirectory)
+        guard case .open = self, let version = installed?.version,
             let obstacle = configuration.fileObstacle ?? Self.keyObstacle(monitor, configuration, version)
         else { return }
         self = .closed("ceph-mon \(version.short) \(obstacle)")

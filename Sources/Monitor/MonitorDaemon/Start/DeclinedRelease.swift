@@ -18,14 +18,26 @@ struct DeclinedRelease {
         try MonitorDataDirectory.write("\(installed)\n", to: path)
     }
 
-    /// The installed version, unless the operator has declined its release.
-    func versionToFollow(from monmap: MonMap) -> ProgramVersion? {
-        guard let installed = configuration.installed else { return nil }
-        guard monmap.level < installed.release, FileSystem.exists(path) else { return installed.version }
-        // An upgrade cannot be undone, so a corrupt file still declines it.
+    /// The release in the file; nil if there is no file.
+    var recorded: CephRelease? {
+        guard FileSystem.exists(path) else { return nil }
         let name = String(cephBytes: FileSystem.contents(ofRegularFile: path) ?? []).filter {
             !$0.isWhitespace
         }
-        return CephRelease(name: name) ?? installed.release == installed.release ? nil : installed.version
+        // An upgrade cannot be undone, so a corrupt file still declines it.
+        return CephRelease(name: name) ?? configuration.installed?.release
+    }
+}
+
+extension Monitor {
+    /// Tells the monitor which release its host has, and which one its operator has declined.
+    func adoptReleases(of configuration: DaemonConfiguration) {
+        declinedRelease = DeclinedRelease(configuration: configuration).recorded
+        installedVersion = configuration.installed?.version
+        // Asking ceph-mon takes a tenth of a second, so that is done only before a rise.
+        guard let installed = configuration.installed,
+            monmap.epoch == 0 || ReleaseChoice(monitor: self).installedUpgrade != nil
+        else { return }
+        installedVersion = installed.ofMonitor().version
     }
 }

@@ -101,11 +101,9 @@ package final class MonMapService: ServiceState, PaxosService {
     /// Makes the quorum's features persistent once every monitor is in the quorum (`apply_mon_features`).
     private func adoptQuorumFeatures() {
         guard isWriteable, context.quorum.members.count >= context.monmap.count else { return }
-        let features = pending.persistentFeatures.union(context.quorum.terms.automaticFeatures)
-        let release = max(pending.minMonRelease, context.quorum.terms.release)
-        guard features != pending.persistentFeatures || release != pending.minMonRelease else { return }
-        pending.persistentFeatures = features
-        pending.minMonRelease = release
+        let raised = context.quorum.terms.raising(pending)
+        guard raised != pending else { return }
+        pending = raised
         proposeNow()
     }
 
