@@ -131,6 +131,8 @@ package final class OSDMapService: ServiceState, PaxosService {
         pending = PendingOSDMap(initial: try InitialOSDMap(service: self).make())
     }
 
+    func check(_ draft: OSDMapDraft) throws { try pending.check(draft) }
+
     func admits(_ draft: OSDMapDraft) -> Bool { pending.admits(draft) }
 
     func add(_ draft: OSDMapDraft) { pending.add(draft, at: environment.now) }

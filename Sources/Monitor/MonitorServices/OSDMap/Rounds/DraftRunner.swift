@@ -65,7 +65,7 @@ final class DraftRunner: OSDMapComponent {
         effects = []
         return Result {
             let value = try change()
-            try DraftCheck(service: service).run()
+            try service.check(draft)
             return value
         }
     }

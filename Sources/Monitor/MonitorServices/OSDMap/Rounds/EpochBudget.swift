@@ -1,4 +1,5 @@
 import CephMessages
+import Consensus
 
 /// Makes sustained changes share epochs. Every OSD must store each epoch, and none is trimmed until all PGs are clean.
 ///
@@ -26,7 +27,7 @@ struct EpochBudget {
         let upOSDs: Int
 
         /// The time between epochs under sustained change. Even three OSDs fall behind at much more than Ceph's pace.
-        fileprivate var spacing: Duration { interval * upOSDs / (upOSDs + 1) }
+        fileprivate var spacing: Duration { interval.scaled(by: Double(upOSDs) / Double(upOSDs + 1)) }
         /// The epochs of a burst: about 30 for a few OSDs, so that a short script never waits, and 2 for thousands.
         fileprivate var tokens: Double { 2 + 600 / Double(20 + upOSDs) }
     }

@@ -32,6 +32,9 @@ struct PendingOSDMap {
         incremental[keyPath: field]
     }
 
+    /// Runs ``DraftCheck``. It is `mutating` only so that its caller does not copy the map.
+    mutating func check(_ draft: OSDMapDraft) throws { try DraftCheck.run(draft, on: next) }
+
     /// Whether one epoch can hold the pending changes followed by a draft.
     /// It is `mutating` only so that its caller does not copy both maps.
     mutating func admits(_ draft: OSDMapDraft) -> Bool {
