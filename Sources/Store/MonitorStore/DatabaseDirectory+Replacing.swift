@@ -38,7 +38,9 @@ extension DatabaseDirectory {
         else {
             return false
         }
-        return !names(path).contains { FileSystem.isDirectory("\(path)/\($0)") }
+        return names(path).allSatisfy {
+            isData($0) || ["CURRENT", "CURRENT.new", "LOCK", "kv_backend"].contains($0)
+        }
     }
 
     /// Atomically swaps two names.

@@ -11,10 +11,12 @@ package enum DatabaseDirectory {
         try translated { try FileSystem.names(in: path) }
     }
 
-    /// The total size of the regular files whose names end in `suffix`.
+    /// The total size of the engine's files whose names end in `suffix`.
     package static func size(of path: String, suffix: String = "") -> UInt64 {
-        names(path).filter { $0.hasSuffix(suffix) }.compactMap { try? FileStatus(of: "\(path)/\($0)") }
-            .filter(\.isRegularFile).reduce(0) { $0 + UInt64($1.size) }
+        names(path).filter { $0.hasSuffix(suffix) && (isData($0) || $0 == "CURRENT") }.compactMap {
+            try? FileStatus(of: "\(path)/\($0)")
+        }
+        .filter(\.isRegularFile).reduce(0) { $0 + UInt64($1.size) }
     }
 
     /// Whether the directory lacks `CURRENT` and has no keys in any file, as an interrupted `--mkfs` leaves it.

@@ -107,7 +107,11 @@ extension MoveRecord: CustomStringConvertible {
     package var description: String {
         let state = "the store of \(database) is in \(source), because its move was interrupted"
         let command = "'monstore-tool \(Escape.shellWord(database)) compact'"
-        guard FileSystem.exists("\(source)/CURRENT") else {
+        do {
+            _ = try FileStatus(of: "\(source)/CURRENT")
+        } catch  where error.code == .permissionDenied {
+            return "\(state), and this user may not read that directory. Keep it, and run \(command) as root"
+        } catch {
             return
                 "\(state), and that directory cannot be read here. Mount it, or go where it is visible, and run "
                 + "\(command). If it is lost, redeploy this monitor; without a quorum, run 'monstore-tool recover --dry-run'"

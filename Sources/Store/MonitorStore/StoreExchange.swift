@@ -12,7 +12,7 @@ import SystemSupport
 /// 3. The two directories are exchanged.
 /// 4. `kv_backend` becomes a regular file again.
 ///
-/// A `store.db` that must stay in its place, such as a link or a mount point, holds the new and the kept database as subdirectories,
+/// A `store.db` that must stay in its place, such as a link, a mount point or a directory with other files, holds the new and the kept database as subdirectories,
 /// and only its files are replaced. If a crash interrupts that, `monstore-tool compact` or the monitor's start finishes it.
 ///
 /// The old database is locked from the start, so that no monitor can write to it.

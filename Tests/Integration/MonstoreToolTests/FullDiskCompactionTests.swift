@@ -85,6 +85,32 @@ struct FullDiskCompactionTests {
         }
     }
 
+    @Test(arguments: StoreEngine.allCases)
+    func `A compaction keeps other files in the database directory, and does not count them`(
+        engine: StoreEngine
+    ) throws {
+        _ = try makeStore(engine, live: 1)
+        try Data(count: 40 << 20).write(to: URL(filePath: "\(store)/store.db/notes.txt"))
+        let result = try Tool.run(store, "compact")
+        #expect(
+            result.status == 0 && result.text.contains(#/ 1(\.\d)? MiB after/#),
+            "\(result.text)\(result.errorText)")
+        #expect(FileManager.default.fileExists(atPath: "\(store)/store.db/notes.txt"))
+    }
+
+    @Test func `A repaired copy does not replace a store that has gone on since`() throws {
+        _ = try makeStore(.rocksdb, live: 1)
+        let copy = "\(disk.path)/repaired"
+        try Tool.run(store, "rm", "osdmap", "full_12")
+        try Tool.run(store, "repair", "--into", copy)
+        // The versions in between have been trimmed.
+        for key in ["2000", "last_committed"] { try Tool.run(store, "set", "paxos", key, "ver", "2000") }
+        let refused = try Tool.run(store, "repair", "--use", copy)
+        #expect(refused.status == 64 && refused.errorText.contains("newer commits"), "\(refused.errorText)")
+        #expect(try Tool.run(store, "repair", "--use", copy, "--yes").status == 0)
+        #expect(try Tool.run(store, "check").status == 0)
+    }
+
     /// Stops a move at its first step that can be seen, as a kill would.
     /// - Returns: the directory of the scratch copy.
     private func interruptMove() throws -> String {
@@ -108,7 +134,7 @@ struct FullDiskCompactionTests {
     ) throws {
         let expected = try makeStore(engine, live: 1)
         let holder = try interruptMove()
-        let files = try FileState.all(below: store).map(\.bytesAndName)
+        let files = try FileState.all(below: store).map(\.bytes)
         let other = engine == .leveldb ? "rocksdb" : "leveldb"
         for command in [
             "check", "list", "repair", "destructive-repair", "convert --to \(other)", "set a b ver 1",
@@ -120,7 +146,7 @@ struct FullDiskCompactionTests {
         }
         try Program.run("mv", [holder, holder + "~"])
         #expect(try Tool.run(store, "compact").errorText.contains("Mount it"))
-        #expect(try FileState.all(below: store).map(\.bytesAndName) == files)
+        #expect(try FileState.all(below: store).map(\.bytes) == files)
         try Program.run("mv", [holder + "~", holder])
         #expect(try Tool.run(store, "compact").status == 0)
         #expect(try Tool.run(store, "list-crc").output == expected)

@@ -87,7 +87,7 @@ struct SizeReport {
         _ body: () throws -> Void
     ) throws {
         let path = try store.directory.database
-        let before = try store.sizeOnDisk()
+        let before = DatabaseDirectory.size(of: path)
         try store.releaseReserve(for: before + before / 8 + (128 << 20))
         let began = ContinuousClock.now
         do {
@@ -97,7 +97,8 @@ struct SizeReport {
         }
         let taken = ContinuousClock.now - began
         let report = SizeReport(
-            command: command, before: before, after: try store.sizeOnDisk(), seconds: taken / .seconds(1),
+            command: command, before: before, after: DatabaseDirectory.size(of: path),
+            seconds: taken / .seconds(1),
             path: path)
         try report.write(format)
     }

@@ -28,7 +28,10 @@ struct Repair: ParsableCommand, StoreWritingCommand {
     @OptionGroup var store: StoreArgument
     @Option(help: ArgumentHelp("directory for the repaired copy (default: PATH.repaired)", valueName: "dir"))
     var into: String?
-    @Flag(help: "continue even if local OSDs have newer osdmaps and would delete pools") var yes = false
+    @Flag(
+        help:
+            "continue even if local OSDs have newer osdmaps and would delete pools, or --use loses newer commits"
+    ) var yes = false
     @Option(
         help: ArgumentHelp("replace the store with this repaired copy", valueName: "dir"),
         completion: .directory)
@@ -42,7 +45,7 @@ struct Repair: ParsableCommand, StoreWritingCommand {
         guard let use else { return try writeCopy() }
         let copy = try MonitorDirectory(path: use)
         try StoreAge.refuseOld(use, unless: yes)
-        let kept = try RepairedCopy(copy: copy, original: store.directory).install()
+        let kept = try RepairedCopy(copy: copy, original: store.directory, acceptsLoss: yes).install()
         Terminal.print("\(store.path) now has the repaired store, and the old one is kept at \(kept)")
         Terminal.print("next: start the monitor. Remove \(use) and the old store once it runs")
     }
@@ -149,7 +152,7 @@ struct Repair: ParsableCommand, StoreWritingCommand {
                     + "maps")
         }
         let command = "monstore-tool \(Escape.shellWord(path)) repair --use \(Escape.shellWord(target))"
-        try output.line("to use the copy, stop the monitor and run: \(command)\(yes ? " --yes" : "")")
+        try output.line("to use the copy, stop the monitor and run: \(command)")
     }
 }
 

@@ -6,6 +6,8 @@ import SystemSupport
 struct RepairedCopy {
     let copy: MonitorDirectory
     let original: MonitorDirectory
+    /// Whether the operator accepts the loss of commits that only the original has.
+    let acceptsLoss: Bool
 
     /// - Returns: the directory that keeps the old database, and the old versions of the files that have changed.
     func install() throws -> String {
@@ -38,15 +40,28 @@ struct RepairedCopy {
             throw refusal("it is the store itself; give the copy that 'repair' has written")
         }
         guard try CheckReport(of: copy).isStartable else { throw refusal("a monitor cannot start on it") }
-        // A corrupt original may not show its cluster or its age.
-        guard let old = try? SnapshotStore(path: original.database) else { return }
+        let old = try? SnapshotStore(path: original.database)
         let new = try SnapshotStore(path: copy.database)
-        let clusters = [old, new].compactMap { try? $0.value(of: StoreKey("monitor", "cluster_uuid")) }
+        let clusters = [old, new].compactMap { try? $0?.value(of: StoreKey("monitor", "cluster_uuid")) }
         guard Set(clusters).count < 2 else { throw refusal("it belongs to another cluster") }
-        let last = try new.version("paxos", "last_committed") ?? 0
-        guard (try? old.value(of: StoreKey("paxos", "\(last &+ 2)"))) == nil else {
-            throw refusal("the store has newer commits than this copy; run 'repair' again")
+        let copied = try new.version("paxos", "last_committed") ?? 0
+        guard let newest = old.flatMap(Self.lastCommitted) else {
+            return Terminal.note(
+                "the store is too corrupt to show whether it has newer commits than the copy")
         }
+        guard newest <= copied || acceptsLoss else {
+            throw refusal(
+                "the store has newer commits than this copy (version \(newest), against \(copied)); remove the copy and run "
+                    + "'repair' again, or pass --yes to lose them")
+        }
+    }
+
+    /// The counter may be the value that needed the repair, so it counts only if the log has that version.
+    private static func lastCommitted(in store: SnapshotStore) -> UInt64? {
+        guard let last = try? store.version("paxos", "last_committed"),
+            (try? store.value(of: StoreKey("paxos", "\(last)"))) != nil
+        else { return nil }
+        return last
     }
 
     private func install(_ new: String, as path: String, keepingAs kept: String) throws {

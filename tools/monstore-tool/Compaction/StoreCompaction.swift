@@ -35,10 +35,7 @@ struct StoreCompaction {
             Terminal.note("finishing the interrupted move from \(source)")
             return try uninterrupted(move.resume)
         }
-        // Version 0.9 used this name for a link, or for a database that it had replaced.
-        if try StoreHolder.find(of: database) == nil {
-            try? FileSystem.removeTree("\(given.database).moving")
-        }
+        try fits(removeLeftovers)
         if try fits(copyInPlace) == true { return }
         if try fits(compactInSteps) != nil { return }
         guard let scratch else { throw try shortage(live: liveBytes()) }
@@ -47,7 +44,18 @@ struct StoreCompaction {
 
     private var database: String { directory.database }
 
+    /// Removes the databases that killed commands have left.
+    private func removeLeftovers() throws {
+        // An exchange locks the store, and removes unfinished new databases.
+        let exchange = try StoreExchange(directory, by: directory.engine, reason: Self.reason)
+        defer { extendLifetime(exchange) }
+        StoreExchange.kept(of: directory, reason: Self.reason).forEach(StoreExchange.discard)
+        // Version 0.9 used this name for a link, or for a database that it had replaced.
+        try? FileSystem.removeTree("\(given.database).moving")
+    }
+
     /// - Returns: nil if the disk is too full.
+    @discardableResult
     private func fits<Result>(_ attempt: () throws -> Result) throws -> Result? {
         do {
             return try translated(attempt)
@@ -63,8 +71,6 @@ struct StoreCompaction {
                 path: database, options: StoreSettings.shared.options.leveldb)
         }
         let exchange = try StoreExchange(directory, by: directory.engine, reason: Self.reason)
-        // Remove the leftovers of a compaction that was killed after the exchange.
-        StoreExchange.kept(of: directory, reason: Self.reason).forEach(StoreExchange.discard)
         // The engine works in place without a moment at which ceph-mon could not open the store.
         guard exchange.isAtomic else { return false }
         try copyLiveData(to: exchange.newDatabase)
