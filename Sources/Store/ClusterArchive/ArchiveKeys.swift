@@ -54,7 +54,8 @@ package final class ArchiveKeys {
         private static func isPublic(_ text: [UInt8]) -> Bool {
             let lines = String(decoding: text, as: UTF8.self).split(whereSeparator: \.isNewline)
                 .map { $0.filter { !$0.isWhitespace } }
-            let isKeyring = lines.contains { $0.hasPrefix("[") } && lines.contains { $0.hasPrefix("key=") }
+            // Keyrings and ceph.conf have sections with settings.
+            let isKeyring = lines.drop { !$0.hasPrefix("[") }.dropFirst().contains { $0.contains("=") }
             return isKeyring || lines.contains { $0.hasPrefix("-----BEGIN") }
                 || ["ssh-rsaAAAA", "ssh-ed25519AAAA", "ecdsa-sha2-"].contains {
                     lines.first?.hasPrefix($0) == true

@@ -45,11 +45,11 @@ extension Monitor: ConsensusDelegate {
         forwarder.quorumFormed()
         if isLeader { MonitorMetadataStore(monitor: self).propose(metadata) }
         services.activate()
-        ReleaseChoice(monitor: self).store(requestsIn: metadata.values)
         gate.wakeQuorumWaiters(.ready)
         paxos.waitForActive { [self] reason in
             guard reason == .ready else { return }
             forwarder.resendRouted()
+            ReleaseChoice(monitor: self).shareDeclinedRelease()
             serviceHost.runMissedTick()
         }
     }

@@ -15,8 +15,9 @@ struct MonitorMetadataStore: MonitorComponent {
         values["ceph_version_short"] = values["ceph_version_short"] ?? monitor.version.short
         values["ceph_release"] = monitor.version.release.name
         if !monitor.member.program.isCephMon { values[MonitorProgram.metadataKey] = "swift-ceph-mon" }
-        values[MonitorProgram.upgradeKey] = ReleaseChoice(monitor: monitor).installedUpgrade?.short
-        values[ReleaseChoice.requestKey] = ReleaseChoice(monitor: monitor).request?.name
+        let choice = ReleaseChoice(monitor: monitor)
+        values[MonitorProgram.upgradeKey] = choice.installedUpgrade?.short
+        values[ReleaseChoice.limitKey] = choice.hasLimit ? choice.limit.release.name : nil
         values["addrs"] = "\(monmap.monitors[monitor.name]?.publicAddresses ?? EntityAddressVector())"
         return DaemonMetadata(values)
     }

@@ -1,16 +1,16 @@
 import CephCluster
 import CephEncoding
+import CephMessages
 import Consensus
 import MonitorServices
-import NIOCore
 
 /// Decides how far this monitor lets the cluster's release rise: to what the ceph-mon of its host could still open, unless
 /// the operator has declined that release. A rise cannot be undone.
 package struct ReleaseChoice: MonitorComponent {
     /// The config-key with the release that the operator has declined. Syncs, backups and recoveries carry it along.
     static let declinedKey = "swift-ceph-mon/declined_release"
-    /// The metadata key with which a monitor asks the leader to store its ``Monitor/declinedRelease``.
-    static let requestKey = "declined_release"
+    /// The metadata key with the release of a monitor's ``limit``, if its host or its operator sets one.
+    static let limitKey = "release_limit"
 
     package let monitor: Monitor
 
@@ -36,48 +36,46 @@ package struct ReleaseChoice: MonitorComponent {
     }
 
     /// A host without Ceph has no way back to protect, and the ceph-mon members of a new cluster choose its first release.
+    var hasLimit: Bool { monmap.epoch > 0 && (monitor.installedVersion != nil || !declined.isEmpty) }
+
     var limit: ReleaseLimit {
-        guard monmap.epoch > 0, monitor.installedVersion != nil || !declined.isEmpty else {
-            return ReleaseLimit(of: monitor.member.program)
-        }
-        return ReleaseLimit(version: installedUpgrade?.numbers ?? [], in: monmap)
+        hasLimit
+            ? ReleaseLimit(version: installedUpgrade?.numbers ?? [], in: monmap)
+            : ReleaseLimit(of: monitor.member.program)
     }
 
-    // MARK: The operator's choice
-
-    /// The release that this monitor's data directory declines, until the cluster has stored it.
-    var request: CephRelease? {
-        monitor.declinedRelease.flatMap { $0 > max(monmap.level, storedDeclined ?? .unknown) ? $0 : nil }
-    }
-
-    /// Makes the leader store the newest release that a member declines.
-    func store(requestsIn metadata: some Collection<DaemonMetadata>) {
-        guard
-            let wanted = metadata.compactMap({ $0[Self.requestKey].flatMap { CephRelease(name: $0) } }).max()
+    /// Asks the leader, of either kind, to store the release that this monitor's data directory declines.
+    func shareDeclinedRelease() {
+        guard let release = monitor.declinedRelease, release > max(monmap.level, storedDeclined ?? .unknown)
         else { return }
-        store(declined: wanted)
-    }
-
-    private func store(declined wanted: CephRelease) {
-        let service = monitor.services.keyValues
-        guard monitor.isLeader, wanted > storedDeclined ?? .unknown else { return }
-        guard service.isWriteable else {
-            // The next quorum asks again.
-            return service.whenWriteable { if $0 == .ready { store(declined: wanted) } }
-        }
-        service.set(Self.declinedKey, to: ByteBuffer(cephText: wanted.name))
-        service.proposeNow()
+        let command =
+            #"{"prefix": "config-key set", "key": "\#(Self.declinedKey)", "val": "\#(release.name)"}"#
+        monitor.member.send(MMonCommand(fsid: monmap.fsid, command: [command]), toRank: monitor.leader)
     }
 
     // MARK: Rises
 
-    /// Describes what the next quorum of all monitors would raise; nil if nothing. The other monitors count with the
-    /// versions of their last votes.
-    package func expectedRise() throws -> String? {
+    /// What a start of this monitor does to the cluster's release and features.
+    package enum Forecast {
+        case stays
+        /// The cluster rises in this way, if the other monitors vote as they last did.
+        case rises(String)
+        /// This monitor allows this rise, and the others did not when they last voted, or the store lacks their votes.
+        case dependsOnPeers(String)
+    }
+
+    package func forecast() throws -> Forecast {
         let known = try monitor.storedMonitorMetadata().monitors
-        let peers = monmap.ranks.indices.filter { $0 != monmap.rank(of: monitor.name) }.map { rank in
-            voter(known[Int32(clamping: rank)]?.values ?? [MonitorProgram.metadataKey: ""])
+        let ranks = monmap.ranks.indices.filter { $0 != monmap.rank(of: monitor.name) }
+        let peers = ranks.map {
+            voter(known[Int32(clamping: $0)]?.values ?? [MonitorProgram.metadataKey: ""])
         }
+        if let rise = rise(with: peers) { return .rises(rise) }
+        let upgraded = ranks.map { _ in Voter(ReleaseLimit(of: .own), metadata: [:]) }
+        return rise(with: upgraded).map(Forecast.dependsOnPeers) ?? .stays
+    }
+
+    private func rise(with peers: [Voter]) -> String? {
         let own = Voter(limit, metadata: monitor.ownMetadata.values)
         let terms = QuorumTerms(of: peers + [own], at: monmap.level, required: monmap.requiredFeatures)
         return Self.describeRise(from: monmap, to: terms.raising(monmap))
@@ -87,7 +85,8 @@ package struct ReleaseChoice: MonitorComponent {
         let version =
             metadata[MonitorProgram.metadataKey] == nil
             ? metadata["ceph_version"].map { ProgramVersion(pretty: $0).numbers }
-            : metadata[MonitorProgram.upgradeKey]?.split { !$0.isNumber }.compactMap { Int($0) }
+            : (metadata[MonitorProgram.upgradeKey] ?? metadata[Self.limitKey])?.split { !$0.isNumber }
+                .compactMap { Int($0) }
         return Voter(
             version.map { ReleaseLimit(version: $0, in: monmap) } ?? ReleaseLimit(of: .own),
             metadata: metadata)

@@ -170,15 +170,18 @@ struct ReplacementCheck {
     private mutating func checkRelease(_ monitor: Monitor) {
         monitor.adoptReleases(of: configuration)
         do {
-            guard let rise = try ReleaseChoice(monitor: monitor).expectedRise() else {
-                return add(
-                    "release", .passed,
-                    "stays at \(monitor.release), with the other monitors' last known versions")
+            switch try ReleaseChoice(monitor: monitor).forecast() {
+            case .stays: add("release", .passed, "stays at \(monitor.release)")
+            case .rises(let rise):
+                add(
+                    "release", .warning,
+                    "this start raises the cluster \(rise) for good, unless another host was rolled back")
+            case .dependsOnPeers(let rise):
+                add(
+                    "release", .unchecked,
+                    "this host lets the cluster rise \(rise) for good, as soon as all other monitors do; as far as this store "
+                        + "shows, they do not")
             }
-            add(
-                "release", .warning,
-                "after this start, the cluster rises \(rise) for good, unless another monitor's host has an older Ceph"
-            )
         } catch { add("release", .unchecked, "\(error)") }
     }
 

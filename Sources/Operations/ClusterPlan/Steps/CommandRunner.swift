@@ -50,7 +50,7 @@ struct CommandRunner {
             // Only these errors do not depend on what that step does to the cluster.
             if let unplanned, !["EINVAL", "EPERM", "EACCES"].contains(error.name) {
                 let message =
-                    "depends on \(unplanned); describe it with '# plan: …'\nwithout it: Error \(error.name): \(error.status)"
+                    "may depend on \(unplanned); describe it with '# plan: …'\nwithout it: Error \(error.name): \(error.status)"
                 return (PlanStep(command, .unsupported, message, arguments: known), nil)
             }
             if source.commands == nil, error.status.hasPrefix("no valid command found") {
