@@ -19,6 +19,15 @@ package enum DatabaseDirectory {
         .filter(\.isRegularFile).reduce(0) { $0 + UInt64($1.size) }
     }
 
+    /// The names, sizes and modification times of the engine's files. Every write changes it, and so does opening for writing.
+    package static func fingerprint(of path: String) -> String {
+        names(path).filter { isData($0) && !$0.hasPrefix("LOG") }.sorted().map { name in
+            let status = try? FileStatus(of: "\(path)/\(name)")
+            return
+                "\(name) \(status?.size ?? -1) \(status?.modified.seconds ?? 0).\(status?.modified.nanoseconds ?? 0)\n"
+        }.joined()
+    }
+
     /// Whether the directory lacks `CURRENT` and has no keys in any file, as an interrupted `--mkfs` leaves it.
     package static func isUnfinished(_ path: String) -> Bool {
         guard let names = try? namesOfFiles(in: path), !names.contains("CURRENT") else { return false }

@@ -15,8 +15,8 @@ extension StoreExchange {
         do {
             try translated {
                 try FileSystem.makeDirectory(newDatabase, mode: 0o755)
-                // Reading the LOCK file for a copy would release this process's lock.
-                for name in try DatabaseDirectory.allNames(source) where name != "LOCK" || isLinked(name) {
+                for name in try DatabaseDirectory.allNames(source)
+                where DatabaseDirectory.isData(name) || name == "CURRENT" || isLinked(name) {
                     let transfer = isLinked(name) ? DatabaseDirectory.linkOrCopy : DatabaseDirectory.copy
                     try transfer(name, source, newDatabase)
                 }

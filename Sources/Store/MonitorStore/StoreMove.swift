@@ -48,6 +48,9 @@ package final class StoreMove {
         let record = MoveRecord(in: database, source: source)
         let sourceLock = try DatabaseDirectory.lock(record.source)
         defer { extendLifetime(sourceLock) }
+        if MoveRecord.isScratchCopy(source) {
+            try step { try FileSystem.replace("\(FileSystem.parent(of: source))/home", with: homeMark.utf8) }
+        }
         try step(record.write)
         try finish(record)
     }
@@ -78,10 +81,20 @@ package final class StoreMove {
             let advice = error.isOutOfSpace ? ", once the disk has space for \(size)" : ""
             throw StoreError(error.kind, "\(error); \(record)\(advice)")
         }
-        try step { DatabaseDirectory.remove(record.source) }
-        if MoveRecord.isScratchCopy(record.source) {
-            try? FileSystem.removeDirectory(FileSystem.parent(of: record.source))
+        guard MoveRecord.isScratchCopy(record.source) else {
+            return try step { DatabaseDirectory.remove(record.source) }
         }
+        let holder = FileSystem.parent(of: record.source)
+        // A copy of the data directory has the same record, and the original still needs the source.
+        guard try FileSystem.text(of: "\(holder)/home") ?? homeMark == homeMark else { return }
+        try step { DatabaseDirectory.remove(record.source) }
+        try? FileSystem.remove("\(holder)/home")
+        try? FileSystem.removeDirectory(holder)
+    }
+
+    /// Identifies the database directory across reboots, which may change its device number.
+    private var homeMark: String {
+        get throws { try translated { "\(try FileStatus(of: database).identity.inode)\n" } }
     }
 
     private func replaceFiles(withThoseOf source: String) throws {

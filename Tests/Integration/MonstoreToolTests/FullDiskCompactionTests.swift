@@ -98,17 +98,33 @@ struct FullDiskCompactionTests {
         #expect(FileManager.default.fileExists(atPath: "\(store)/store.db/notes.txt"))
     }
 
-    @Test func `A repaired copy does not replace a store that has gone on since`() throws {
+    @Test func `A repaired copy does not replace a store that has changed since, even a corrupt one`() throws
+    {
         _ = try makeStore(.rocksdb, live: 1)
         let copy = "\(disk.path)/repaired"
         try Tool.run(store, "rm", "osdmap", "full_12")
         try Tool.run(store, "repair", "--into", copy)
-        // The versions in between have been trimmed.
-        for key in ["2000", "last_committed"] { try Tool.run(store, "set", "paxos", key, "ver", "2000") }
+        try Tool.run(store, "set", "late", "key", "ver", "1")
+        try FileManager.default.removeItem(atPath: "\(store)/store.db/CURRENT")
         let refused = try Tool.run(store, "repair", "--use", copy)
-        #expect(refused.status == 64 && refused.errorText.contains("newer commits"), "\(refused.errorText)")
-        #expect(try Tool.run(store, "repair", "--use", copy, "--yes").status == 0)
+        #expect(
+            refused.status == 64 && refused.errorText.contains("has changed since"), "\(refused.errorText)")
+        let accepted = try Tool.run(store, "repair", "--use", copy, "--yes")
+        #expect(
+            accepted.status == 0 && accepted.errorText.contains("Only the old store"), "\(accepted.errorText)"
+        )
         #expect(try Tool.run(store, "check").status == 0)
+    }
+
+    @Test func `A move that is finished in a copy of the data directory keeps the source for the original`()
+        throws
+    {
+        let expected = try makeStore(.leveldb, live: 1)
+        _ = try interruptMove()
+        for path in [try disk.directory.copy(of: store, as: "trial"), store] {
+            #expect(try Tool.run(path, "compact").status == 0)
+            #expect(try Tool.run(path, "list-crc").output == expected)
+        }
     }
 
     /// Stops a move at its first step that can be seen, as a kill would.
@@ -122,7 +138,7 @@ struct FullDiskCompactionTests {
         var steps = 0
         move.willStep = {
             steps += 1
-            if steps == 4 { throw Killed() }
+            if steps == 5 { throw Killed() }
         }
         #expect(throws: Killed.self) { try move.run(from: "\(holder)/store.db") }
         return holder

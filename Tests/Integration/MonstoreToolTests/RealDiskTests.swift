@@ -38,31 +38,40 @@ struct RealDiskTests {
     ) throws {
         let store = try StoreOnDisk(row.kind, row.engine, row.layout, percentFree: row.percentFree)
         let (expected, size) = (try store.state(), store.size)
-        let compact = [Tool.path, store.dataDirectory, "compact", "--scratch", store.scratch]
         var faults = 0
         for call in ["fsync", "fdatasync"] {
             steps: for step in 1... {
                 for fault in Fault.allCases {
-                    let place = Comment(rawValue: "\(fault) at \(call) \(step)")
                     try store.reset()
-                    let run = try interrupt(compact, with: fault, at: call, step)
-                    if run.status == 0, !run.errorText.contains("--- SIG") { break steps }
+                    let run = try interrupt(store.compactCommand, with: fault, at: call, step)
+                    if !run.errorText.contains("--- SIG"), !run.errorText.contains("+++ killed") {
+                        try #require(run.status == 0, "\(run.errorText)")
+                        break steps
+                    }
                     faults += 1
                     if fault == .powerLoss { try store.losePower() }
-                    let check = try Tool.run(store.dataDirectory, "exists", "paxos")
-                    let isAway =
-                        check.errorText.contains(store.scratch) && check.errorText.contains(" compact'")
-                    #expect(check.status == 0 || isAway && fault != .signal, "\(place): \(check.errorText)")
-                    let again = try Program.run(compact[0], Array(compact.dropFirst()))
-                    try #require(again.status == 0, "\(place): \(again.errorText)")
-                    #expect(try store.state() == expected, place)
-                    #expect(try store.size < size / 2 && store.leftovers() == "", place)
+                    try followAdvice(for: store, after: fault, "\(fault) at \(call) \(step)")
+                    #expect(try store.state() == expected, "\(fault) at \(call) \(step)")
+                    #expect(
+                        try store.size < size / 2 && store.leftovers() == "", "\(fault) at \(call) \(step)")
                 }
             }
         }
         #expect(faults >= 9)
         try store.removeFillers()
         try CephMonitor(dataDirectory: store.dataDirectory, user: "ceph").stop()
+    }
+
+    /// The store must be readable, or the tool must say where it is. Another `compact` must then finish the work.
+    private func followAdvice(for store: StoreOnDisk, after fault: Fault, _ place: String) throws {
+        let check = try Tool.run(store.dataDirectory, "exists", "paxos")
+        let isAway = check.errorText.contains(store.scratch) && check.errorText.contains(" compact'")
+        #expect(check.status == 0 || isAway && fault != .signal, "\(place): \(check.errorText)")
+        let again = try Program.run("env", store.compactCommand)
+        // The freed blocks of ext4 go to root's reserve, so a compacted store can still be on a full disk.
+        try #require(
+            again.status == 0 || !isAway && again.errorText.contains("larger disk"),
+            "\(place): \(again.errorText)")
     }
 
     /// Runs a command, and sends it a signal when its main thread makes a system call for the given time.

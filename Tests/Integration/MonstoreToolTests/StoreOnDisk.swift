@@ -58,6 +58,8 @@ final class StoreOnDisk {
         for disk in disks { try disk.revert(to: "cut") }
     }
 
+    var compactCommand: [String] { [Tool.path, dataDirectory, "compact", "--scratch", scratch] }
+
     var size: UInt64 { DatabaseDirectory.size(of: "\(dataDirectory)/store.db") }
 
     /// The store's checksums, its place, the owners and modes in it, and the databases around it.
@@ -71,7 +73,9 @@ final class StoreOnDisk {
     }
 
     /// The databases other than the store on its disk and in its data directory.
-    func leftovers() throws -> String { try shell("find $1 $2 -name '*db.*'", diskPath, dataDirectory) }
+    func leftovers() throws -> String {
+        try shell("find $1 $2 -name '*db.*' ! -name '*.image*'", diskPath, dataDirectory)
+    }
 
     @discardableResult
     private func shell(_ script: String, _ arguments: String...) throws -> String {

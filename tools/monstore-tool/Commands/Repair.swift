@@ -20,7 +20,8 @@ struct Repair: ParsableCommand, StoreWritingCommand {
             data directory that would stop ceph-mon. If two values conflict and the store does not prove \
             which is correct, both are kept and reported.
 
-            With --use, that copy takes the place of the store, which is kept as store.db.before-repair-N.
+            With --use, that copy takes the place of the store, which is kept as store.db.before-repair-N. The store must \
+            not have changed since, so stop the monitor before the repair.
 
             Exit status: as for 'check' on the copy.
             """)
@@ -30,7 +31,7 @@ struct Repair: ParsableCommand, StoreWritingCommand {
     var into: String?
     @Flag(
         help:
-            "continue even if local OSDs have newer osdmaps and would delete pools, or --use loses newer commits"
+            "continue even if local OSDs have newer osdmaps and would delete pools, or --use loses later changes"
     ) var yes = false
     @Option(
         help: ArgumentHelp("replace the store with this repaired copy", valueName: "dir"),
@@ -53,6 +54,7 @@ struct Repair: ParsableCommand, StoreWritingCommand {
     private func writeCopy() throws {
         let began = ContinuousClock.now
         let directory = try store.directory
+        let origin = DatabaseDirectory.fingerprint(of: directory.database)
         let before = try CheckReport(of: directory)
         var output = Output()
         guard before.findings.contains(where: \.isRepairable) else {
@@ -70,6 +72,8 @@ struct Repair: ParsableCommand, StoreWritingCommand {
         try output.flush()
         let salvaged = try copy(directory, to: target, before, &output)
         let (report, lost) = try repair(target, of: directory, salvaged, &output)
+        try StoreAccess(ofDatabase: directory.database)
+            .replace(RepairedCopy.originFile(in: MonitorDirectory(path: target)), with: Array(origin.utf8))
         for line in lost { try output.line("lost: \(line)") }
         try report.write(path: target, seconds: (ContinuousClock.now - began) / .seconds(1), to: &output)
         try output.flush()
@@ -152,7 +156,7 @@ struct Repair: ParsableCommand, StoreWritingCommand {
                     + "maps")
         }
         let command = "monstore-tool \(Escape.shellWord(path)) repair --use \(Escape.shellWord(target))"
-        try output.line("to use the copy, stop the monitor and run: \(command)")
+        try output.line("to use the copy, keep the monitor stopped and run: \(command)")
     }
 }
 

@@ -6,15 +6,20 @@ import SystemSupport
 struct RepairedCopy {
     let copy: MonitorDirectory
     let original: MonitorDirectory
-    /// Whether the operator accepts the loss of commits that only the original has.
+    /// Whether the operator accepts the loss of changes that only the original has.
     let acceptsLoss: Bool
+
+    /// The file in a copy with the ``DatabaseDirectory/fingerprint(of:)`` that the original had before the repair read it.
+    static func originFile(in copy: MonitorDirectory) -> String {
+        "\(copy.path ?? copy.database)/repaired_from"
+    }
 
     /// - Returns: the directory that keeps the old database, and the old versions of the files that have changed.
     func install() throws -> String {
-        try refuseUnfitCopy()
         let engine = DatabaseDirectory.engine(of: copy.database) ?? copy.engine
         let exchange = try StoreExchange(
             original, by: engine, newSuffix: "converting", keptSuffix: "before-repair")
+        try refuseUnfitCopy()
         try exchange.linkTables(of: copy.database)
         let stop = DeferredStop(yieldsToSecondSignal: false)
         defer { stop.end() }
@@ -40,28 +45,20 @@ struct RepairedCopy {
             throw refusal("it is the store itself; give the copy that 'repair' has written")
         }
         guard try CheckReport(of: copy).isStartable else { throw refusal("a monitor cannot start on it") }
-        let old = try? SnapshotStore(path: original.database)
-        let new = try SnapshotStore(path: copy.database)
-        let clusters = [old, new].compactMap { try? $0?.value(of: StoreKey("monitor", "cluster_uuid")) }
-        guard Set(clusters).count < 2 else { throw refusal("it belongs to another cluster") }
-        let copied = try new.version("paxos", "last_committed") ?? 0
-        guard let newest = old.flatMap(Self.lastCommitted) else {
-            return Terminal.note(
-                "the store is too corrupt to show whether it has newer commits than the copy")
+        // The files tell this even of a store that is too corrupt to be read.
+        guard
+            FileSystem.text(of: Self.originFile(in: copy))
+                != DatabaseDirectory.fingerprint(of: original.database)
+        else {
+            return
         }
-        guard newest <= copied || acceptsLoss else {
+        let change = "the store has changed since this copy was made, or the copy is from another store"
+        guard acceptsLoss else {
             throw refusal(
-                "the store has newer commits than this copy (version \(newest), against \(copied)); remove the copy and run "
-                    + "'repair' again, or pass --yes to lose them")
+                "\(change); stop the monitor, remove the copy and run 'repair' again, or pass --yes to lose the changes"
+            )
         }
-    }
-
-    /// The counter may be the value that needed the repair, so it counts only if the log has that version.
-    private static func lastCommitted(in store: SnapshotStore) -> UInt64? {
-        guard let last = try? store.version("paxos", "last_committed"),
-            (try? store.value(of: StoreKey("paxos", "\(last)"))) != nil
-        else { return nil }
-        return last
+        Terminal.note("warning: \(change). Only the old store has those changes")
     }
 
     private func install(_ new: String, as path: String, keepingAs kept: String) throws {
