@@ -90,7 +90,7 @@ package final class MonitorDaemon: @unchecked Sendable {
         if !ignored.isEmpty {
             note("options without effect in swift-ceph-mon: \(ignored.joined(separator: ", "))")
         }
-        try await compactIfRequested(options)
+        guard try await compactIfRequested(options) else { return }
         let settings = messengerSettings(rank: rank, snapshot, options)
         try await loop.submit { self.openManagerLink(settings) }.get()
         let messenger = Messenger(
@@ -115,13 +115,14 @@ package final class MonitorDaemon: @unchecked Sendable {
         touchHeartbeatFile(options)
     }
 
-    private func compactIfRequested(_ options: MonitorOptions) async throws {
+    /// - Returns: false if the monitor was stopped meanwhile.
+    private func compactIfRequested(_ options: MonitorOptions) async throws -> Bool {
         let isEngineSetting =
             store.counters.engine == .rocksdb
             ? StoreOptions(options).rocksdb.isOn("compact_on_mount")
             : options.bool(.leveldb_compact_on_mount)
         guard isEngineSetting || options.bool(.mon_compact_on_start) || configuration.commandLine.compact
-        else { return }
+        else { return true }
         note("compacting monitor store ...")
         let isFinished = loop.makePromise(of: Bool.self)
         // A stop does not wait for the compaction.
@@ -132,10 +133,12 @@ package final class MonitorDaemon: @unchecked Sendable {
             }
         }
         do {
-            if try await isFinished.futureResult.get() { note("done compacting") }
+            guard try await isFinished.futureResult.get() else { return false }
+            note("done compacting")
         } catch let error as StoreError where error.isOutOfSpace {
             note("\(error); starting without a compaction")
         }
+        return true
     }
 
     private func messengerSettings(rank: Int, _ snapshot: KeySnapshot, _ options: MonitorOptions)

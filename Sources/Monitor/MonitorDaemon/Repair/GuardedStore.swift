@@ -14,6 +14,7 @@ final class GuardedStore: DatabaseStore, Sendable {
     let path: String
     let counters: StoreCounters
     private let state: NIOLockedValueBox<UncheckedState>
+    private let runningCompactions = NIOLockedValueBox(0)
 
     /// The wrapper is safe because the lock protects the witness.
     private struct UncheckedState: @unchecked Sendable { var value: State }
@@ -35,7 +36,7 @@ final class GuardedStore: DatabaseStore, Sendable {
     }
 
     /// Closes the database, so that its directory may be renamed.
-    /// - Returns: false if a cursor or a compaction still holds it open after ten seconds.
+    /// - Returns: false if a cursor still holds it open ten seconds after the last compaction has ended.
     func close() async -> Bool {
         weak let database: AnyObject? = state.withLockedValue { $0.value.database }
         let released = state.withLockedValue { state in
@@ -43,6 +44,7 @@ final class GuardedStore: DatabaseStore, Sendable {
             return state
         }
         _ = consume released
+        while runningCompactions.withLockedValue({ $0 > 0 }) { try? await Task.sleep(for: .milliseconds(10)) }
         for _ in 0..<1000 where database != nil { try? await Task.sleep(for: .milliseconds(10)) }
         return database == nil
     }
@@ -71,6 +73,8 @@ final class GuardedStore: DatabaseStore, Sendable {
     }
 
     func compact(from: [UInt8]?, to: [UInt8]?) throws {
+        runningCompactions.withLockedValue { $0 += 1 }
+        defer { runningCompactions.withLockedValue { $0 -= 1 } }
         do {
             try database.compact(from: from, to: to)
         } catch {
