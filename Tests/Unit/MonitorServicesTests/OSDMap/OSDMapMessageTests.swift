@@ -243,6 +243,15 @@ import Testing
         for _ in 0..<2 { #expect(message.encodedPayload(features: .nautilus).front == alone) }
     }
 
+    @Test func `an OSD without a feature blocks it, even before its change is committed`() throws {
+        let world = try OSDCluster(osds: 2)
+        let service = world.monitor.services.osdMaps
+        try service.checkClusterFeatures(.serverPacific)
+        service.drafts.add { $0.withXInfo(of: 1, in: service.pending.next) { $0.features = 1 } }
+        let error = #expect(throws: CommandError.self) { try service.checkClusterFeatures(.serverPacific) }
+        #expect(error?.status.hasSuffix("unsupported by: osd.1") == true)
+    }
+
     @Test func `an OSD with a blank address does not boot`() throws {
         let world = try OSDCluster(osds: 0)
         _ = try world.monitor.ask("osd new", ["uuid": .string("\(OSDCluster.uuid(0))")])
