@@ -56,7 +56,7 @@ package struct ReleaseChoice: MonitorComponent {
     // MARK: Rises
 
     /// What a start of this monitor does to the cluster's release and features.
-    package enum Forecast {
+    package enum Forecast: Equatable {
         case stays
         /// The cluster rises in this way, if the other monitors vote as they last did.
         case rises(String)

@@ -179,8 +179,8 @@ struct ReplacementCheck {
             case .dependsOnPeers(let rise):
                 add(
                     "release", .unchecked,
-                    "this host lets the cluster rise \(rise) for good, as soon as all other monitors do; as far as this store "
-                        + "shows, they do not")
+                    "this start may raise the cluster \(rise) for good: this host allows that, and the other monitors' present "
+                        + "votes are not known")
             }
         } catch { add("release", .unchecked, "\(error)") }
     }

@@ -127,6 +127,17 @@ import Testing
         }
     }
 
+    @Test func `a forecast promises that the release stays only if this host holds it`() throws {
+        var map = initialMap(Self.versions[2])
+        map.add(
+            MonInfo(name: "z", publicAddresses: try #require(EntityAddressVector("[v2:127.0.0.2:3300/0]"))))
+        monitor.member.replaceMap(map)
+        monitor.installedVersion = Self.versions[2]
+        #expect(try ReleaseChoice(monitor: monitor).forecast() == .stays)
+        monitor.installedVersion = Self.versions[6]
+        #expect(try ReleaseChoice(monitor: monitor).forecast() == .dependsOnPeers("from reef to tentacle"))
+    }
+
     @Test(arguments: [true, false]) func `a declined release is not reached through a ceph-mon member`(
         cephMonLeads: Bool
     ) {
