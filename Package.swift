@@ -129,7 +129,7 @@ let package = Package(
         .target(
             name: "MonitorStore",
             dependencies: [
-                "CLevelDB", "CLevelDBFiles", "CLinux", "CRocksDB", "CRocksDBFiles", "CephCommon",
+                "ByteText", "CLevelDB", "CLevelDBFiles", "CLinux", "CRocksDB", "CRocksDBFiles", "CephCommon",
                 "CephEncoding", "DatabaseReader", "LevelDBWriter", "SystemSupport", nio, system,
             ], path: "Sources/Store/MonitorStore", swiftSettings: uncheckedExclusivity),
         .target(
