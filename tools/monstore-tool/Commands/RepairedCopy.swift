@@ -45,6 +45,10 @@ struct RepairedCopy {
             throw refusal("it is the store itself; give the copy that 'repair' has written")
         }
         guard try CheckReport(of: copy).isStartable else { throw refusal("a monitor cannot start on it") }
+        let clusters = [original, copy].compactMap {
+            try? SnapshotStore(path: $0.database).value(of: StoreKey("monitor", "cluster_uuid"))
+        }
+        guard Set(clusters).count < 2 else { throw refusal("it belongs to another cluster") }
         // The files tell this even of a store that is too corrupt to be read.
         guard
             FileSystem.text(of: Self.originFile(in: copy))

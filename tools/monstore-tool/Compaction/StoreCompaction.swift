@@ -33,7 +33,11 @@ struct StoreCompaction {
         if let source = given.unfinishedMove?.source ?? given.linkedScratchCopy {
             let move = try StoreMove(given)
             Terminal.note("finishing the interrupted move from \(source)")
-            return try uninterrupted(move.resume)
+            try uninterrupted(move.resume)
+            if FileSystem.exists(source) {
+                Terminal.note("kept \(source): the move began in another directory, which may still need it")
+            }
+            return
         }
         try fits(removeLeftovers)
         if try fits(copyInPlace) == true { return }

@@ -88,12 +88,14 @@ final class DaemonStore {
 
     /// Closes the store after the monitor has stopped.
     /// - Parameter change: what the monitor asked for when it stopped.
+    /// - Parameter isStopping: whether the process has been asked to exit.
     /// - Returns: the start of the next run; nil if the process is to exit.
-    func close(for change: StoreChange?) async throws -> Handover? {
+    func close(for change: StoreChange?, isStopping: () -> Bool) async throws -> Handover? {
         let corruption = database.corruption
         if change == .diverged { try files.noteDivergence() }
         guard repair != nil || change != nil || corruption != nil else { return nil }
-        guard await database.close() else {
+        guard await database.close(isStopping: isStopping) else {
+            if isStopping() { return nil }
             throw UsageError(
                 "cannot close \(database.path) for self-repair: it is still in use; start the monitor again")
         }

@@ -36,15 +36,18 @@ final class GuardedStore: DatabaseStore, Sendable {
     }
 
     /// Closes the database, so that its directory may be renamed.
-    /// - Returns: false if a cursor still holds it open ten seconds after the last compaction has ended.
-    func close() async -> Bool {
+    /// - Parameter isStopping: ends the wait for a running compaction.
+    /// - Returns: false if it is still open ten seconds after that wait.
+    func close(isStopping: () -> Bool) async -> Bool {
         weak let database: AnyObject? = state.withLockedValue { $0.value.database }
         let released = state.withLockedValue { state in
             defer { state.value = State(corruption: state.value.corruption) }
             return state
         }
         _ = consume released
-        while runningCompactions.withLockedValue({ $0 > 0 }) { try? await Task.sleep(for: .milliseconds(10)) }
+        while runningCompactions.withLockedValue({ $0 > 0 }), !isStopping() {
+            try? await Task.sleep(for: .milliseconds(10))
+        }
         for _ in 0..<1000 where database != nil { try? await Task.sleep(for: .milliseconds(10)) }
         return database == nil
     }
