@@ -38,6 +38,13 @@ struct RealDiskTests {
     ) throws {
         let store = try StoreOnDisk(row.kind, row.engine, row.layout, percentFree: row.percentFree)
         let (expected, size) = (try store.state(), store.size)
+        if row.kind == .btrfs, row.percentFree == 0 {
+            // btrfs never overwrites a block.
+            let refused = try Program.run("env", store.compactCommand)
+            #expect(
+                refused.status == 74 && refused.errorText.contains("free a few MiB"), "\(refused.errorText)")
+            try store.freeLittleSpace()
+        }
         var faults = 0
         for call in ["fsync", "fdatasync"] {
             steps: for step in 1... {

@@ -40,12 +40,18 @@ final class StoreOnDisk {
     /// Allocates large extents, which keep the image sparse, and then writes until not even a small file fits.
     private func fill(percentFree: Int) throws {
         let script = """
-            cd $1; [ $2 = 0 ] || fallocate -l $2 spare
+            cd $1; fallocate -l 4M filler-spare; [ $2 = 0 ] || fallocate -l $2 spare
             for size in 16M 1M; do n=0; while fallocate -l $size filler-$size-$((n += 1)); do :; done; done
             for size in 64k 4k 512; do dd if=/dev/zero of=filler-$size bs=$size; sync -f .; done
             rm -f spare
             """
         try shell(script, diskPath, "\((320 << 20) * percentFree / 100)")
+    }
+
+    /// Frees 4 MiB, which is too little for a copy of the store, in the state to which ``reset()`` returns.
+    func freeLittleSpace() throws {
+        try shell("rm $1/filler-spare; sync -f $1", diskPath)
+        for disk in disks { try disk.saveImage(as: "start") }
     }
 
     func removeFillers() throws { try shell("rm $1/filler-*; sync -f $1", diskPath) }
