@@ -31,13 +31,8 @@ struct StoreCompaction {
 
     func run() throws {
         if let source = given.unfinishedMove?.source ?? given.linkedScratchCopy {
-            let move = try StoreMove(given)
-            Terminal.note("finishing the interrupted move from \(source)")
-            try uninterrupted(move.resume)
-            if FileSystem.exists(source) {
-                Terminal.note("kept \(source): the move began in another directory, which may still need it")
-            }
-            return
+            try finishMove(from: source)
+            return try StoreCompaction(given, scratch: nil, yes: yes).removeLeftovers()
         }
         try fits(removeLeftovers)
         if try fits(copyInPlace) == true { return }
@@ -47,6 +42,14 @@ struct StoreCompaction {
     }
 
     private var database: String { directory.database }
+
+    private func finishMove(from source: String) throws {
+        let move = try StoreMove(given)
+        Terminal.note("finishing the interrupted move from \(source)")
+        try uninterrupted(move.resume)
+        guard FileSystem.exists(source) else { return }
+        Terminal.note("kept \(source): the move began in another directory, which may still need it")
+    }
 
     /// Removes the databases that killed commands have left.
     private func removeLeftovers() throws {
