@@ -51,6 +51,8 @@ package enum Program {
         let files = try TemporaryDirectory()
         let out = try files.file("out")
         let err = try files.file("err")
+        // Foundation keeps the process and its handles, and a long test would run out of descriptors.
+        defer { for file in [out, err] { try? file.close() } }
         process.standardOutput = out
         process.standardError = err
         try process.start()
