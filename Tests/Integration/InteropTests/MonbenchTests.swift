@@ -49,10 +49,10 @@ struct MonbenchTests {
 
     @Test func `a run that is interrupted removes its keys`() throws {
         let cluster = try OwnCluster()
+        // A background job inherits an ignored SIGINT.
         let script = """
-            set -m
-            $0 cluster $2 --clients 4 --seconds 100 & bench=$!
-            until $1 -c $2 config-key exists monbench/0/1; do sleep 0.2; done
+            env --default-signal $0 cluster $2 --clients 4 --seconds 100 & bench=$!
+            until $1 -c $2 config-key ls | grep monbench/ > /dev/null; do sleep 0.2; done
             kill -INT $bench; wait $bench
             """
         let run = try Program.run(
