@@ -52,7 +52,8 @@ import Testing
         #expect(result.status == 0, "\(result.errorText)")
         for loss in [
             "the disk keys of encrypted OSDs", "the configuration", "the keys of osd.0",
-            "the capabilities of mds.m", "auth_allow_insecure_global_id_reclaim false", "restart or remount",
+            "the capabilities of mds.m", "auth_allow_insecure_global_id_reclaim false",
+            "restart every client",
             "the cluster log", "client.admin, so it has a new key",
         ] { #expect(result.text.contains(loss), "\(loss) in \(result.text)") }
         #expect(try Tool.run(new, "ask", "auth", "get", "mds.m").text.contains("profile mds"))

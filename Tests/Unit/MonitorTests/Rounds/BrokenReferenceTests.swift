@@ -37,7 +37,7 @@ import Testing
             ("lists pool 4", { $0.withPool(3, of: map) { $0.tiers = [4] } }),
             ("overlay 4", { $0.withPool(3, of: map) { $0.readTier = 4 } }),
             ("same name", { $0.setName(of: 4, to: "c") }),
-            ("noSuchOSD", { $0.setWeight(of: 7, to: 1) }),
+            ("osd.7 is beyond max_osd", { $0.setWeight(of: 7, to: 1) }),
         ]
         for (words, inject) in faults {
             let error = #expect(throws: CommandError.self) {
