@@ -258,7 +258,7 @@ let package = Package(
             ], path: "Sources/Monitor/MonitorDaemon"),
         .executableTarget(
             name: "swift-ceph-mon", dependencies: ["CTCMalloc", "MonitorDaemon", "SystemSupport"],
-            path: "tools/swift-ceph-mon"),
+            path: "Sources/Programs/swift-ceph-mon"),
         .executableTarget(
             name: "monbench",
             dependencies: [
@@ -268,7 +268,7 @@ let package = Package(
                 "MonitorServices", "MonitorStore", "SeededRandom", "SystemSupport", argumentParser, histogram,
                 nio, nioConcurrency, nioPosix,
             ],
-            path: "tools/monbench"),
+            path: "Sources/Programs/monbench"),
         .executableTarget(
             name: "monctl",
             dependencies: [
@@ -278,11 +278,11 @@ let package = Package(
                 "MonitorStore",
                 "StoreAnalysis", "SystemSupport", "WebPort", argumentParser, nio, nioPosix, system,
             ],
-            path: "tools/monctl"),
+            path: "Sources/Programs/monctl"),
         .executableTarget(
             name: "monsim",
             dependencies: ["CTCMalloc", "Consensus", "Monitor", "MonitorSimulation", argumentParser],
-            path: "tools/monsim"),
+            path: "Sources/Programs/monsim"),
         .executableTarget(
             name: "monstore-tool",
             dependencies: [
@@ -292,7 +292,7 @@ let package = Package(
                 "MonitorStore", "SeededRandom", "StatusPage", "StoreAnalysis", "SystemSupport", "WebPort",
                 argumentParser, nio, system,
             ],
-            path: "tools/monstore-tool"),
+            path: "Sources/Programs/monstore-tool"),
         .target(name: "CountedMalloc", path: "tools/dev/counted-malloc"),
         .executableTarget(
             name: "monfuzz",
