@@ -103,7 +103,7 @@ struct ArchivePagesTests {
     }
 
     private func servePages() throws {
-        try host.shell("python3 \"$FIXTURES/webhook.py\" > alerts 2> /dev/null &")
+        try host.shell("python3 \"$SCRIPTS/webhook.py\" > alerts 2> /dev/null &")
         try host.whileRunning("--webhook") {
             try host.wait(for: "test -s \(Self.archive)/alerts.json")
             try host.shell("monctl osd pool rm rbd rbd --yes-i-really-really-mean-it")

@@ -22,7 +22,7 @@ struct DaemonKillTests {
             acknowledgements = "\(cluster.directory.path)/writer.\(number)"
             process.executableURL = URL(fileURLWithPath: LibradosClient.python)
             process.arguments = [
-                "\(Fixtures.directory)/interop/write.py", cluster.configuration, "\(number)",
+                "\(Repository.scripts)/write.py", cluster.configuration, "\(number)",
                 acknowledgements,
             ]
             process.standardInput = FileHandle.nullDevice

@@ -100,7 +100,7 @@ struct LibradosTests {
     @Test(arguments: ["", OwnCluster.manyThreads])
     func `clients that connect simultaneously all get prompt replies`(options: String) throws {
         let cluster = try OwnCluster(options: options)
-        let script = "\(Fixtures.directory)/interop/connect.py"
+        let script = "\(Repository.scripts)/connect.py"
         let parts = try #require(cluster.addresses.first).dropFirst().dropLast().split(separator: ",")
         for address in parts {
             let result = try Program.run(

@@ -4,8 +4,8 @@ import Testing
 
 /// A host on which the commands of manual pages run with their printed paths, addresses and ports.
 ///
-/// The host has its own mount, network and PID namespaces, and a Ceph cluster from `Fixtures/pages/set-up`. `systemctl`,
-/// `snap`, `docker`, `kubectl` and `ssh` are replaced by `Fixtures/pages/stand-in`.
+/// The host has its own mount, network and PID namespaces, and a Ceph cluster from `Scripts/manual-host/set-up`. `systemctl`,
+/// `snap`, `docker`, `kubectl` and `ssh` are replaced by `Scripts/manual-host/stand-in`.
 final class ManualHost {
     /// The working directory of all commands.
     let directory: TemporaryDirectory
@@ -24,7 +24,7 @@ final class ManualHost {
         let programs = URL(fileURLWithPath: Program.built("monctl")).deletingLastPathComponent().path
         environment = [
             "PATH": "/run/bin:\(programs):/usr/sbin:/usr/bin:/sbin:/bin",
-            "FIXTURES": "\(Fixtures.directory)/pages", "CALLS": "\(directory.path)/calls",
+            "SCRIPTS": "\(Repository.scripts)/manual-host", "CALLS": "\(directory.path)/calls",
         ]
         namespaces.executableURL = URL(fileURLWithPath: try #require(Program.installed("unshare")))
         // As process 1, bash reaps the daemons. When it is killed, the kernel kills them all.
@@ -36,7 +36,7 @@ final class ManualHost {
         try waitUntil("the namespaces exist") {
             FileManager.default.fileExists(atPath: "\(directory.path)/ready")
         }
-        try shell("\"$FIXTURES/set-up\"")
+        try shell("\"$SCRIPTS/set-up\"")
     }
 
     deinit { if namespaces.isRunning { namespaces.crash() } }

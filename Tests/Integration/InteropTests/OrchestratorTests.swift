@@ -23,7 +23,7 @@ struct OrchestratorTests {
         init(_ program: String, _ orchestrator: String) throws {
             directory = try TemporaryDirectory()
             let port = try Self.freePair()
-            let words = ["-m", "--propagation", "private", "\(Fixtures.directory)/orchestrators/start"]
+            let words = ["-m", "--propagation", "private", "\(Repository.scripts)/start-as-orchestrator"]
             let result = try Program.run(
                 "unshare", words + [program, directory.path, "\(port)", orchestrator])
             try #require(result.status == 0, "\(result.errorText)")
@@ -94,7 +94,7 @@ struct OrchestratorTests {
     /// Each procedure runs in its own isolated host, and is idle half of the time. The calls block, so Swift tasks would run
     /// only one procedure per core.
     private static func walk(_ release: String, _ root: String?) throws -> [String: ProgramResult] {
-        let program = "\(Fixtures.directory)/orchestrators/run-ways"
+        let program = "\(Repository.root.path)/tools/verify/orchestrators/run-ways"
         let environment = root.map { ["CEPH_ROOT": $0] } ?? [:]
         let results = NIOLockedValueBox<[String: Result<ProgramResult, any Error>]>([:])
         let queue = OperationQueue()
@@ -112,8 +112,10 @@ struct OrchestratorTests {
 
     @Test func `monitors start, join, move and leave with the procedures of common tools and guides`() throws
     {
-        let steps = try String(contentsOfFile: "\(Fixtures.directory)/orchestrators/ways", encoding: .utf8)
-            .split(separator: "\n").filter { $0.hasPrefix("== ") }.map { String($0.dropFirst(3)) }
+        let steps = try String(
+            contentsOfFile: "\(Repository.root.path)/tools/verify/orchestrators/ways", encoding: .utf8
+        )
+        .split(separator: "\n").filter { $0.hasPrefix("== ") }.map { String($0.dropFirst(3)) }
         #expect(Set(steps.map { String($0.prefix { $0 != ":" }) }) == Set(Self.people))
         let releases: [(String, String?)] = [("pacific", nil)] + CephRoot.all.map { ($0.release, $0.path) }
         for (release, root) in releases {

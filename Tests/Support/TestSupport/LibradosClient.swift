@@ -1,6 +1,6 @@
 import Foundation
 
-/// Sends commands through librados, as applications do (`Fixtures/interop/ask.py`).
+/// Sends commands through librados, as applications do (`Scripts/ask.py`).
 package enum LibradosClient {
     /// Debian's Python, for which Ceph's bindings are built.
     package static let python = "/usr/bin/python3"
@@ -21,7 +21,7 @@ package enum LibradosClient {
         try (commands.joined(separator: "\n") + "\n").write(
             toFile: "\(files.path)/commands", atomically: true, encoding: .utf8)
         // Redirect the input from a file, because a pipe would have to be fed while the replies are read.
-        let script = "\(Fixtures.directory)/interop/ask.py"
+        let script = "\(Repository.scripts)/ask.py"
         let arguments = ["-c", "exec \"$@\" < \(files.path)/commands", "sh", python, script, configuration]
         let result = try Program.run("/bin/sh", arguments + options, limit: limit)
         let lines = result.text.split(separator: "\n").map(String.init)

@@ -1,7 +1,7 @@
 import Foundation
 
 /// librados clients that write and read objects during failures, and track the data that the cluster must
-/// have (`Fixtures/interop/objects.py`). They are stopped when this object is released.
+/// have (`Scripts/objects.py`). They are stopped when this object is released.
 package final class ObjectClients {
     package struct Failure: Error, CustomStringConvertible {
         package let description: String
@@ -35,7 +35,7 @@ package final class ObjectClients {
     /// - Parameter directory: a directory that has the same path inside `root`.
     package init(_ configuration: String, in directory: TemporaryDirectory, root: CephRoot?) throws {
         let script = "\(directory.path)/objects.py"
-        try FileManager.default.copyItem(atPath: "\(Fixtures.directory)/interop/objects.py", toPath: script)
+        try FileManager.default.copyItem(atPath: "\(Repository.scripts)/objects.py", toPath: script)
         errors = "\(directory.path)/clients.err"
         var words = [LibradosClient.python, script, configuration]
         if let root { words = root.command(words) }

@@ -7,4 +7,7 @@ package enum Repository {
 
     package static let tests = URL(filePath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
+
+    /// The clients, servers and stand-ins that tests start.
+    package static let scripts = tests.path + "/Support/Scripts"
 }

@@ -22,7 +22,7 @@ struct WebhookTLSTests {
             try Program.run("/usr/bin/openssl", request.split(separator: " ").map(String.init)).status == 0)
         let (proxy, output) = (Process(), Pipe())
         proxy.executableURL = URL(fileURLWithPath: "/usr/bin/python3")
-        proxy.arguments = ["\(Fixtures.directory)/pages/tls_proxy.py", pem]
+        proxy.arguments = ["\(Repository.scripts)/tls_proxy.py", pem]
         (proxy.standardOutput, proxy.standardError) = (output, FileHandle.nullDevice)
         try proxy.start()
         defer { proxy.crash() }
