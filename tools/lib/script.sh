@@ -22,6 +22,15 @@ usage_error() {
 # Prints a progress message with the time since the script started.
 progress() { printf '[%4d s] %s\n' "$SECONDS" "$*"; }
 
+# Runs the script again in the lab's namespaces, so that no mount, port or process outlives it. Sets `scratch` to a directory
+# that is removed afterwards. Needs root and Python. With --online, the script keeps the network.
+isolate() { # [--online] SCRIPT ARGUMENT …
+    [[ ${LAB_SCRATCH-} ]] || exec "$repository/tools/lab/main" isolate "$@"
+    # shellcheck disable=SC2034 # for the caller
+    scratch=$LAB_SCRATCH
+    unset LAB_SCRATCH
+}
+
 # Prints the URL of the Debian mirror that this host uses.
 debian_mirror() {
     local mirror

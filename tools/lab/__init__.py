@@ -1,0 +1,13 @@
+"""Test clusters on one machine, for the scripts in tools/. Needs only the standard library of Python 3.11.
+
+  commands     runs programs, waits for conditions, and reports failures
+  namespaces   isolates a script, so that none of its processes, mounts, ports or files outlives it
+  roots        Debian roots with other releases of Ceph, and mounts
+  hosts        hosts that are network namespaces around a bridge
+  machines     hosts that boot systemd, and that can outlive a script
+  processes    named background processes
+  cluster      monitors of either kind, and Ceph's other daemons
+  faults       frozen and slow disks
+
+Shell scripts use the lab through the program tools/lab/main.
+"""

@@ -1,0 +1,87 @@
+"""Monitors of either kind, and Ceph's other daemons."""
+
+import json
+import shlex
+import socket
+import uuid
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import Any
+
+from .commands import REPOSITORY, Result, attempt, output_of, run
+from .processes import Processes
+from .roots import Root
+
+
+def _free_ports() -> Iterator[int]:
+    """Yields unused ports below the ephemeral range, so that no outgoing connection takes one before its server starts."""
+    for port in range(21000, 32000):
+        with socket.socket() as probe:
+            if probe.connect_ex(("127.0.0.1", port)) == 0:
+                continue
+        yield port
+
+
+PORTS = _free_ports()
+
+
+class Cluster(Processes):
+    """A cluster in one directory. Ceph's programs come from `root`. Commands go through `monctl` if given, or else `ceph`.
+
+    A monitor program is a command: `root.command("ceph-mon")`, or a list with the path of swift-ceph-mon.
+    """
+
+    def __init__(self, directory: Path, root: Root, monctl: str | None = None) -> None:
+        super().__init__(directory)
+        self.root = root
+        self.conf = directory / "ceph.conf"
+        self.environment["CEPH_CONF"] = str(self.conf)
+        self._monctl = monctl
+
+    def attempt(self, line: str, seconds: int = 30, stdin: str = "") -> Result:
+        """Sends a command that may fail."""
+        client = [self._monctl] if self._monctl else self.root.command("ceph")
+        return attempt(*client, *shlex.split(line), stdin=stdin, seconds=seconds, env=self.environment)
+
+    def must(self, *lines: str) -> None:
+        for line in lines:
+            output_of(self.attempt(line, 120))
+
+    def query(self, line: str) -> Any:
+        return json.loads(output_of(self.attempt(f"{line} -f json", 120)))
+
+    def shows(self, line: str, text: str) -> bool:
+        return text in self.attempt(line).stdout
+
+    def run(self, *command: object, stdin: str = "", seconds: int = 180) -> str:
+        """Runs a program of the root."""
+        return run(*self.root.command(*command), stdin=stdin, seconds=seconds, env=self.environment)
+
+    def create_monitors(self, program: Sequence[str], settings: str, addresses: Sequence[str] = ("127.0.0.1",) * 3) -> None:
+        """Writes ceph.conf and the keyring, and creates the stores of mon.a, mon.b and so on. The settings continue [mon]."""
+        options = [word for address in addresses for word in ("--host", address, "--monitor", f"{next(PORTS)},{next(PORTS)}")]
+        self.conf.write_text(run(REPOSITORY / "tools/lib/ceph-conf", "--directory", self.directory, *options, settings))
+        run(REPOSITORY / "tools/lib/make-monitors", self.conf, self.root.path, *program, env=self.environment)
+
+    def create_key(self, name: str) -> None:
+        """Writes a new key to the daemon's data directory, and adds it to the cluster's keyring."""
+        own = self.directory / name / "keyring"
+        own.parent.mkdir(exist_ok=True)
+        self.must(f"auth add {name} mon 'profile {name[:3]}' mgr 'allow *' osd 'allow *' mds 'allow *'", f"auth get {name} -o {own}")
+        with open(self.directory / "keyring", "a") as keyring:
+            keyring.write(own.read_text())
+
+    def create_osd(self, number: int, location: str = "") -> None:
+        """Creates the next OSD. ceph.conf must set osd_data to the directory osd.NUMBER."""
+        identity = uuid.uuid4()
+        (self.directory / f"osd.{number}").mkdir(exist_ok=True)
+        self.must(f"osd new {identity}")
+        if location:
+            self.must(f"osd crush add {number} 1 {location}")
+        self.run("ceph-osd", "-i", number, "--mkfs", "--osd-uuid", identity)
+
+    def start_daemons(self, *names: str, program: Sequence[str] = ()) -> None:
+        """Starts daemons such as mon.a and osd.0, by default with Ceph's program for their type."""
+        for name in names:
+            kind, _, identity = name.partition(".")
+            self.start(name, *(program or self.root.command(f"ceph-{kind}")), "-f", "-i", identity)
