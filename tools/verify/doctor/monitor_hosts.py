@@ -1,12 +1,15 @@
-"""Hosts with one monitor each, in network and mount namespaces around a bridge."""
+"""Hosts with one monitor each, which stand-ins for systemd start and stop."""
 
 import json
 import os
-import subprocess
 import time
 import uuid
 from pathlib import Path
 from typing import Any
+
+from lab.commands import Failure, require, run, write_program
+from lab.hosts import Host, Switch
+from lab.roots import Root
 
 HERE = Path(__file__).resolve().parent
 # Stand-ins for the programs that the printed fixes use.
@@ -35,35 +38,31 @@ ms_max_backoff = 1
 """
 
 
-def shell(script: str, *prefix: str) -> str:
-    result = subprocess.run([*prefix, "bash", "-ec", script], capture_output=True, text=True, timeout=120, check=False)
-    if result.returncode:
-        raise SystemExit(f"{script}: {result.stdout}{result.stderr}")
-    return result.stdout
-
-
 class Hosts:
-    def __init__(self, directory: Path, root: str, kind: str) -> None:
-        self.directory, self.root, self.kind = directory, root, kind
-        self.names, self.holders = "a" if kind == "single" else "abc", dict[str, int]()
+    def __init__(self, directory: Path, root: Root, kind: str) -> None:
+        self.root = root
+        self.kind = kind
+        self.names = "a" if kind == "single" else "abc"
+        self.hosts: dict[str, Host] = {}
         local = directory / "local"
         os.environ.update(LOCAL=str(local), CEPH_CONF=f"{local}/ceph.conf", PATH=f"{directory}:{os.environ['PATH']}", SHARED=str(directory))
         for program, text in PROGRAMS.items():
-            (directory / program).write_text(f"#!/bin/sh\n{text}\n")
-            (directory / program).chmod(0o755)
+            write_program(directory / program, text)
         fsid, members = uuid.uuid4(), " ".join(f"--addv {name} '{self.addresses(name)}'" for name in self.names)
         (directory / "ceph.conf").write_text(
             f"[global]\nfsid = {fsid}\nrun_dir = {local}\nms_bind_ipv6 = {kind == 'ipv6'}\nms_bind_ipv4 = {kind != 'ipv6'}{OPTIONS}"
             f"mon_host = {','.join(map(self.addresses, self.names))}\n"
         )
         # The tools of this host's older Ceph write files that every release reads.
-        shell(f"""cd $SHARED; chmod 755 .; mkdir local; ip link add switch type bridge; ip link set switch up; export CEPH_CONF=/dev/null
+        run("bash", "-ec", f"""cd $SHARED; mkdir local; export CEPH_CONF=/dev/null
             ceph-authtool -C admin.keyring -g -n client.admin --cap mon 'allow *'
             for file in keys other-keys; do ceph-authtool -C $file -g -n mon. --cap mon 'allow *' --import-keyring admin.keyring; done
             monmaptool --create --fsid {fsid} {members} map""")
+        switch = Switch()
+        switch.create()
         for name in self.names:
-            self.create_host(name)
-            self.deploy(name)
+            self.create_host(name, switch)
+            self.on(name, deployment())
 
     def own_address(self, name: str) -> str:
         return ("fd00::" if self.kind == "ipv6" else "10.9.0.") + str("abc".index(name) + 1)
@@ -72,15 +71,11 @@ class Hosts:
         host = f"[{self.own_address(name)}]" if self.kind == "ipv6" else "10.8.0.3" if (self.kind, name) == ("nat", "c") else self.own_address(name)
         return f"[v2:{host}:3300,v1:{host}:6789]"
 
-    def create_host(self, name: str) -> None:
-        holder = subprocess.Popen(["unshare", "-nm", "sh", "-c", "exec sleep 900 >&-"], stdout=subprocess.PIPE)
-        if holder.stdout:
-            holder.stdout.read()
-        self.holders[name] = holder.pid
-        shell(f"ip link add port-{name} mtu 9000 type veth peer name nic mtu 9000 netns {holder.pid}; ip link set port-{name} master switch up")
+    def create_host(self, name: str, switch: Switch) -> None:
+        self.hosts[name] = switch.add_host(f"port-{name}", self.own_address(name), mtu=9000)
         # With segmentation offload, a bridge would pass packets of any size.
-        self.on(name, f"""ip link set lo up; ip link set nic gso_max_segs 1 up; ip addr add {self.own_address(name)}/24 dev nic nodad
-            mount -t tmpfs -o size=2G,mode=755 disk $LOCAL; mount --bind $LOCAL {self.root}$LOCAL; cp $SHARED/{{ceph.conf,admin.keyring}} $LOCAL""")
+        self.on(name, f"""ip link set eth0 gso_max_segs 1
+            mount -t tmpfs -o size=2G,mode=755 disk $LOCAL; mount --bind $LOCAL {self.root.path}$LOCAL; cp $SHARED/{{ceph.conf,admin.keyring}} $LOCAL""")
         if self.kind == "nat":
             self.on(name, "ip route add 10.8.0.3 via 10.9.0.3" if name != "c" else r"""
                 nft 'table ip nat { chain in { type nat hook prerouting priority 0; ip daddr 10.8.0.3 dnat to 10.9.0.3; }; }'
@@ -88,24 +83,20 @@ class Hosts:
 
     def on(self, name: str, script: str) -> str:
         variables = f"m={name}; data=$LOCAL/mon/ceph-$m; unit=ceph-mon@$m; ip={self.own_address(name)}\n"
-        return shell(variables + script, "nsenter", "-n", "-m", "-t", str(self.holders[name]))
-
-    def deploy(self, name: str) -> None:
-        self.on(name, deployment())
+        return run(*self.hosts[name].command("bash", "-ec", variables + script), seconds=120)
 
     def wait_for_quorum(self) -> None:
         end = time.monotonic() + 90
         for name in self.names:
             while len(json.loads(self.on(name, "monctl daemon mon.$m mon_status || echo {}")).get("quorum", [])) < len(self.names):
                 if time.monotonic() > end:
-                    raise SystemExit(f"no full quorum:\n{self.on(name, 'monctl doctor || tail -n 3 $LOCAL/output')}")
+                    raise Failure(f"no full quorum:\n{self.on(name, 'monctl doctor || tail -n 3 $LOCAL/output')}")
                 time.sleep(1)
 
     def doctor(self, name: str) -> Any:
         began = time.monotonic()
         report = json.loads(self.on(name, "monctl doctor -f json || [[ $? == [23] ]]"))
-        if time.monotonic() - began > 15:
-            raise SystemExit("doctor took more than 15 s")
+        require(time.monotonic() - began <= 15, "doctor took more than 15 s")
         return report
 
 
