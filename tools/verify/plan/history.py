@@ -1,9 +1,8 @@
 """Random administration of a cluster with RBD and CephFS data."""
 
 import random
-import shlex
 
-from lab import Daemons
+from lab.cluster import Cluster
 
 # Writes or verifies an image, and a file in each data pool of each file system.
 CLIENT = """
@@ -37,7 +36,7 @@ for name, pools in filesystems.items():
 
 
 class History:
-    def __init__(self, cluster: Daemons, generator: random.Random) -> None:
+    def __init__(self, cluster: Cluster, generator: random.Random) -> None:
         self.cluster, self.random, self.count = cluster, generator, 0
         self.filesystems: dict[str, list[str]] = {}
         cluster.must("osd pool create rbd 1", "osd pool application enable rbd rbd")
@@ -75,9 +74,9 @@ class History:
         self.spare = self.new_pool()
 
     def rotate_admin_key(self) -> None:
-        keyring, new = self.cluster.live / "keyring", self.cluster.live / "rotated"
+        keyring, new = self.cluster.directory / "keyring", self.cluster.directory / "rotated"
         self.cluster.must(f"auth rotate client.admin -o {new}")
-        self.cluster.in_root(f"ceph-authtool {keyring} --import-keyring {new}")
+        self.cluster.run("ceph-authtool", keyring, "--import-keyring", new)
 
     def change_setting(self) -> None:
         number = self.random.randrange(1, 4)
@@ -93,7 +92,7 @@ class History:
             action()
 
     def run_client(self, writes: bool) -> None:
-        self.cluster.in_root("python3 -c " + shlex.quote(f"writes, filesystems = {writes}, {self.filesystems}{CLIENT}"))
+        self.cluster.run("python3", "-c", f"writes, filesystems = {writes}, {self.filesystems}{CLIENT}")
 
     def write_data(self) -> None:
         self.run_client(writes=True)
