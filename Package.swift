@@ -66,24 +66,11 @@ let package = Package(
             name: "COpenSSL", path: "Sources/System/C/COpenSSL", pkgConfig: "libcrypto",
             providers: [.apt(["libssl-dev"])]),
         .systemLibrary(
-            name: "COpenSSLCMS", path: "Sources/System/C/COpenSSLCMS", pkgConfig: "libcrypto",
-            providers: [.apt(["libssl-dev"])]),
-        .systemLibrary(
             name: "CTLS", path: "Sources/System/C/CTLS", pkgConfig: "libssl",
             providers: [.apt(["libssl-dev"])]),
         .systemLibrary(
-            name: "CSnappy", path: "Sources/System/C/CSnappy", pkgConfig: "snappy",
-            providers: [.apt(["libsnappy-dev"])]),
-        .systemLibrary(
-            name: "CLZ4", path: "Sources/System/C/CLZ4", pkgConfig: "liblz4",
-            providers: [.apt(["liblz4-dev"])]),
-        .systemLibrary(
-            name: "CZstandard", path: "Sources/System/C/CZstandard", pkgConfig: "libzstd",
-            providers: [.apt(["libzstd-dev"])]),
-        .systemLibrary(
-            name: "CZlib", path: "Sources/System/C/CZlib", pkgConfig: "zlib",
-            providers: [.apt(["zlib1g-dev"])]),
-        .systemLibrary(name: "CBZip2", path: "Sources/System/C/CBZip2", providers: [.apt(["libbz2-dev"])]),
+            name: "CCompression", path: "Sources/System/C/CCompression",
+            providers: [.apt(["libbz2-dev", "liblz4-dev", "libsnappy-dev", "libzstd-dev", "zlib1g-dev"])]),
         .systemLibrary(
             name: "CTCMalloc", path: "Sources/System/C/CTCMalloc",
             providers: [.apt(["libgoogle-perftools-dev"])]),
@@ -118,13 +105,10 @@ let package = Package(
             path: "Sources/Ceph/CephTypes", swiftSettings: uncheckedExclusivity),
         .target(
             name: "DatabaseReader",
-            dependencies: [
-                "CBZip2", "CCRC32C", "CLZ4", "CSnappy", "CXXHash", "CZlib", "CZstandard", "SystemSupport",
-                heap, system,
-            ],
+            dependencies: ["CCRC32C", "CCompression", "CXXHash", "SystemSupport", heap, system],
             path: "Sources/Store/DatabaseReader"),
         .target(
-            name: "LevelDBWriter", dependencies: ["CSnappy", "DatabaseReader", "SystemSupport", system],
+            name: "LevelDBWriter", dependencies: ["CCompression", "DatabaseReader", "SystemSupport", system],
             path: "Sources/Store/LevelDBWriter"),
         .target(
             name: "MonitorStore",
@@ -142,8 +126,8 @@ let package = Package(
         .target(
             name: "ClusterArchive",
             dependencies: [
-                "ByteText", "COpenSSLCMS", "CZstandard", "CephAuth", "CephCluster", "CephEncoding",
-                "CephTypes", "MonitorStore", "StoreAnalysis", "SystemSupport", nio,
+                "ByteText", "CCompression", "COpenSSL", "CephAuth", "CephCluster", "CephCommon",
+                "CephEncoding", "CephTypes", "MonitorStore", "StoreAnalysis", "SystemSupport", nio,
             ], path: "Sources/Store/ClusterArchive"),
         .target(
             name: "CephMessages",
@@ -217,41 +201,29 @@ let package = Package(
         .target(
             name: "MonitorSimulation",
             dependencies: [
-                "ByteText", "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "CephPlacement",
-                "Consensus", "Monitor", "MonitorServices", "MonitorStore", "SeededRandom", heap, nio,
+                "ByteText", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
+                "CephPlacement", "Consensus", "Monitor", "MonitorServices", "MonitorStore", "SeededRandom",
+                heap, nio,
             ], path: "Sources/Monitor/MonitorSimulation",
             resources: [.embedInCode("Resources/trace.html")],
             swiftSettings: optimizedInDebug + faultInjection),
         .target(
-            name: "MonitorStepping",
-            dependencies: [
-                "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "Consensus", "MonitorServices",
-                "MonitorStore", nio,
-            ], path: "Sources/Monitor/MonitorStepping"),
-        .target(
-            name: "MonitorHarness",
-            dependencies: [
-                "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "CephPlacement", "CephTypes",
-                "Consensus", "DatabaseReader", "Monitor", "MonitorServices", "MonitorStepping",
-                "MonitorStore", "SeededRandom", "StoreAnalysis", "SystemSupport", nio,
-            ], path: "Sources/Monitor/MonitorHarness"),
-        .target(
             name: "Messenger",
             dependencies: [
-                "ByteText", "CLZ4", "CLinux", "COpenSSL", "CSnappy", "CZlib", "CZstandard", "CephAuth",
-                "CephCluster", "CephCommon", "CephEncoding", "CephMessages", "SystemSupport", nio,
-                nioConcurrency, nioPosix, system,
+                "ByteText", "CCompression", "CLinux", "COpenSSL", "CephAuth", "CephCluster", "CephCommon",
+                "CephEncoding", "CephMessages", "SystemSupport", nio, nioConcurrency, nioPosix, system,
             ], path: "Sources/Ceph/Messenger", swiftSettings: uncheckedExclusivity),
         .target(
             name: "ClusterRecovery",
             dependencies: [
-                "ByteText", "CephAuth", "CephCluster", "CephEncoding", "CephPlacement", "ClusterArchive",
-                "Messenger", "MonitorStore", "StoreAnalysis", "SystemSupport", nio, nioPosix,
+                "ByteText", "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement",
+                "ClusterArchive", "Messenger", "MonitorStore", "StoreAnalysis", "SystemSupport", nio,
+                nioPosix,
             ], path: "Sources/Operations/ClusterRecovery"),
         .target(
             name: "MonitorDaemon",
             dependencies: [
-                "ByteText", "CCrashReport", "CZlib", "CephAuth", "CephCluster", "CephCommands",
+                "ByteText", "CCompression", "CCrashReport", "CephAuth", "CephCluster", "CephCommands",
                 "CephCommon", "CephEncoding", "CephMessages", "CephPlacement", "Consensus", "DatabaseReader",
                 "LevelDBWriter", "Messenger", "Monitor", "MonitorServices", "MonitorStore", "StatusPage",
                 "SystemSupport", "WebPort", deque, heap, nio, nioConcurrency, nioPosix, system,
@@ -263,8 +235,7 @@ let package = Package(
             name: "monbench",
             dependencies: [
                 "CTCMalloc", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
-                "CephPlacement",
-                "Consensus", "DatabaseReader", "Messenger", "Monitor", "MonitorDaemon", "MonitorHarness",
+                "CephPlacement", "Consensus", "DatabaseReader", "Messenger", "Monitor", "MonitorDaemon",
                 "MonitorServices", "MonitorStore", "SeededRandom", "SystemSupport", argumentParser, histogram,
                 nio, nioConcurrency, nioPosix,
             ],
@@ -307,9 +278,9 @@ let package = Package(
         .executableTarget(
             name: "mapbench",
             dependencies: [
-                "CTCMalloc", "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "CephPlacement",
-                "ClusterArchive", "ClusterPlan", "Consensus", "Monitor", "MonitorHarness", "MonitorServices",
-                "MonitorStepping", "MonitorStore", "SeededRandom", argumentParser, nio,
+                "CTCMalloc", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
+                "CephPlacement", "ClusterArchive", "ClusterPlan", "Consensus", "Monitor", "MonitorHarness",
+                "MonitorServices", "MonitorStore", "SeededRandom", "TestClusters", argumentParser, nio,
             ],
             path: "tools/bench/mapbench"),
 
@@ -319,8 +290,15 @@ let package = Package(
             name: "TestClusters",
             dependencies: [
                 "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "CephPlacement", "Consensus",
-                "MonitorServices", "MonitorStepping", "MonitorStore", "TestSupport", nio,
+                "MonitorServices", "MonitorStore", "TestSupport", nio,
             ], path: "Tests/Support/TestClusters"),
+        .target(
+            name: "MonitorHarness",
+            dependencies: [
+                "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages", "CephPlacement",
+                "CephTypes", "Consensus", "DatabaseReader", "Monitor", "MonitorServices", "MonitorStore",
+                "SeededRandom", "StoreAnalysis", "SystemSupport", "TestClusters", nio,
+            ], path: "Tests/Support/MonitorHarness"),
         .target(
             name: "DamagedStores",
             dependencies: [
@@ -404,16 +382,15 @@ let package = Package(
             name: "MonitorServicesTests",
             dependencies: [
                 "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages", "CephPlacement",
-                "Consensus", "MonitorServices", "MonitorStepping", "MonitorStore", "SeededRandom",
-                "TestClusters", "TestSupport", nio,
+                "Consensus", "MonitorServices", "MonitorStore", "SeededRandom", "TestClusters", "TestSupport",
+                nio,
             ], path: "Tests/Unit/MonitorServicesTests"),
         .testTarget(
             name: "MonitorTests",
             dependencies: [
                 "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
                 "CephPlacement", "CephTypes", "Consensus", "Monitor", "MonitorHarness", "MonitorServices",
-                "MonitorStepping", "MonitorStore", "SeededRandom", "StoreAnalysis", "TestClusters",
-                "TestSupport", nio,
+                "MonitorStore", "SeededRandom", "StoreAnalysis", "TestClusters", "TestSupport", nio,
             ], path: "Tests/Unit/MonitorTests"),
         .testTarget(
             name: "MonitorSimulationTests",
@@ -429,7 +406,7 @@ let package = Package(
         .testTarget(
             name: "MonitorDaemonTests",
             dependencies: [
-                "CZlib", "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "Consensus",
+                "CCompression", "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "Consensus",
                 "Messenger", "Monitor", "MonitorDaemon", "MonitorServices", "MonitorStore", "TestSupport",
                 "WebPort", nio, nioConcurrency, nioEmbedded, nioPosix,
             ], path: "Tests/Unit/MonitorDaemonTests"),
@@ -437,7 +414,7 @@ let package = Package(
             name: "ClusterWatchTests",
             dependencies: [
                 "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "ClusterArchive", "ClusterWatch",
-                "Monitor", "MonitorHarness", "MonitorStepping", "MonitorStore", "StatusPage", "StoreAnalysis",
+                "Monitor", "MonitorHarness", "MonitorStore", "StatusPage", "StoreAnalysis", "TestClusters",
                 "TestSupport", "WebPort", nio, nioConcurrency, nioPosix,
             ], path: "Tests/Unit/ClusterWatchTests"),
         .testTarget(

@@ -9,19 +9,19 @@ public enum ClusterStoreValues {
     /// The record at `prefix`/`key`; nil if the key has none or belongs to another family of records.
     public static func type(prefix: String, key: String) -> (any CephRecord.Type)? {
         switch prefix {
-        case "monmap": key == "latest" ? LatestMonMap.self : versioned(key, MonMap.self)
-        case "mdsmap": versioned(key, FSMap.self)
-        case "mgr": key == "ever_had_active_mgr" ? StoredNumber.self : versioned(key, MgrMap.self)
-        case "nvmeofgw": versioned(key, NVMeofMap.self)
-        case "health": health(key)
-        case "monitor": monitor(key)
-        case "mkfs", "mon_sync": bootstrap(key)
-        case "monitor_store": key == "last_metadata" ? MonitorMetadata.self : nil
-        case "mds_metadata": key == "last_metadata" ? MDSMetadata.self : nil
-        case "mds_health": MDSHealth.self
-        case "osd_metadata", "mgr_metadata": DaemonMetadata.self
-        case "osd_snap": snapshots(key)
-        case "mgr_command_descs": key.isEmpty ? CommandDescriptions.self : nil
+        case StorePrefix.monMap: key == "latest" ? LatestMonMap.self : versioned(key, MonMap.self)
+        case StorePrefix.mdsMap: versioned(key, FSMap.self)
+        case StorePrefix.mgr: key == "ever_had_active_mgr" ? StoredNumber.self : versioned(key, MgrMap.self)
+        case StorePrefix.gateways: versioned(key, NVMeofMap.self)
+        case StorePrefix.health: health(key)
+        case StorePrefix.monitor: monitor(key)
+        case StorePrefix.mkfs, StorePrefix.sync: bootstrap(key)
+        case StorePrefix.monitorStore: key == "last_metadata" ? MonitorMetadata.self : nil
+        case StorePrefix.mdsMetadata: key == "last_metadata" ? MDSMetadata.self : nil
+        case StorePrefix.mdsHealth: MDSHealth.self
+        case StorePrefix.osdMetadata, StorePrefix.mgrMetadata: DaemonMetadata.self
+        case StorePrefix.snapshots: snapshots(key)
+        case StorePrefix.mgrCommands: key.isEmpty ? CommandDescriptions.self : nil
         default: nil
         }
     }
@@ -31,7 +31,7 @@ public enum ClusterStoreValues {
         any CephRecord.Type
     )? {
         switch key {
-        case "first_committed", "last_committed": StoredNumber.self
+        case StoreKeyName.firstCommitted, StoreKeyName.lastCommitted: StoredNumber.self
         default: UInt64(key) == nil ? nil : record
         }
     }
@@ -46,7 +46,7 @@ public enum ClusterStoreValues {
 
     private static func health(_ key: String) -> any CephRecord.Type {
         switch key {
-        case "first_committed", "last_committed": StoredNumber.self
+        case StoreKeyName.firstCommitted, StoreKeyName.lastCommitted: StoredNumber.self
         case "mutes": HealthMutes.self
         case "quorum": QuorumHealth.self
         default: HealthCheckMap.self
@@ -55,11 +55,12 @@ public enum ClusterStoreValues {
 
     private static func monitor(_ key: String) -> (any CephRecord.Type)? {
         switch key {
-        case "magic", "cluster_uuid": StoredText.self
-        case "cluster_fingerprint": CephUUID.self
-        case "feature_set": CompatSet.self
-        case "connectivity_scores": ConnectionTracker.self
-        case "election_epoch", "election_writeable_test", "joined", "min_mon_release": StoredNumber.self
+        case StoreKeyName.magic, StoreKeyName.clusterUUID: StoredText.self
+        case StoreKeyName.fingerprint: CephUUID.self
+        case StoreKeyName.featureSet: CompatSet.self
+        case StoreKeyName.connectivityScores: ConnectionTracker.self
+        case StoreKeyName.electionEpoch, StoreKeyName.writeableTest, StoreKeyName.joined, "min_mon_release":
+            StoredNumber.self
         default: nil
         }
     }
@@ -69,7 +70,7 @@ public enum ClusterStoreValues {
     private static func bootstrap(_ key: String) -> (any CephRecord.Type)? {
         switch key {
         case "monmap", "latest_monmap", "temp_newer_monmap": MonMap.self
-        case "last_committed_floor": StoredNumber.self
+        case StoreKeyName.syncFloor: StoredNumber.self
         default: nil
         }
     }

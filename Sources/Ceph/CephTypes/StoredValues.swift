@@ -9,16 +9,18 @@ public enum StoredValues {
     /// The record type stored at `prefix`/`key`; nil if this library knows no encoding for that key.
     public static func type(prefix: String, key: String) -> (any CephRecord.Type)? {
         switch prefix {
-        case "osdmap": osdMap(key)
-        case "auth":
-            key == "format_version" ? StoredNumber.self : stashed(key, AuthVersion.self, full: AuthFull.self)
-        case "logm": isLogLine(key) ? LogEntry.self : stashed(key, LogVersion.self, full: LogSummary.self)
-        case "kv": stashed(key, KeyValueVersion.self, full: nil)
-        case "mgrstat": stashed(key, MgrStat.self, full: nil)
-        case "config": stashed(key, KeyValueVersion.self, full: nil)
-        case "osd_pg_creating": key == "creating" ? CreatingPGs.self : nil
-        case userPrefix: StoredBytes.self
-        case "paxos": isCounter(key) || key == "connectivity_scores" ? paxos(key) : nil
+        case StorePrefix.osdMap: osdMap(key)
+        case StorePrefix.auth:
+            key == StoreKeyName.formatVersion
+                ? StoredNumber.self : stashed(key, AuthVersion.self, full: AuthFull.self)
+        case StorePrefix.log:
+            isLogLine(key) ? LogEntry.self : stashed(key, LogVersion.self, full: LogSummary.self)
+        case StorePrefix.keyValues: stashed(key, KeyValueVersion.self, full: nil)
+        case StorePrefix.mgrStat: stashed(key, MgrStat.self, full: nil)
+        case StorePrefix.config: stashed(key, KeyValueVersion.self, full: nil)
+        case StorePrefix.creatingPGs: key == "creating" ? CreatingPGs.self : nil
+        case StorePrefix.configKeys: StoredBytes.self
+        case StorePrefix.paxos: isCounter(key) || key == StoreKeyName.connectivityScores ? paxos(key) : nil
         default: ClusterStoreValues.type(prefix: prefix, key: key)
         }
     }
@@ -37,19 +39,16 @@ public enum StoredValues {
     }
 
     private static let counters: Set<String> = [
-        "first_committed", "last_committed", "full_latest", "last_pn", "accepted_pn", "pending_v",
-        "pending_pn",
+        StoreKeyName.firstCommitted, StoreKeyName.lastCommitted, StoreKeyName.fullLatest, StoreKeyName.lastPN,
+        StoreKeyName.acceptedPN, StoreKeyName.pendingVersion,
+        StoreKeyName.pendingPN,
     ]
-
-    /// The prefix under which `config-key` stores values. Users choose these keys, so a name such as
-    /// `last_committed` or `5` has no special meaning there.
-    package static let userPrefix = "mon_config_key"
 
     /// Whether a key holds a bare number in every service.
     public static func isCounter(_ key: String) -> Bool { counters.contains(key) }
 
     private static func paxos(_ key: String) -> any CephRecord.Type {
-        key == "connectivity_scores" ? ConnectionTracker.self : StoredNumber.self
+        key == StoreKeyName.connectivityScores ? ConnectionTracker.self : StoredNumber.self
     }
 
     /// Whether a key is `CHANNEL/NUMBER` with eight hexadecimal digits, under which 17.2 and later store each
@@ -70,7 +69,7 @@ public enum StoredValues {
     ) -> (any CephRecord.Type)? {
         if isCounter(key) { return StoredNumber.self }
         if UInt64(key) != nil { return version }
-        return key.hasPrefix("full_") && UInt64(key.dropFirst(5)) != nil ? full : nil
+        return StoreKeyName.version(ofFull: key) != nil ? full : nil
     }
 }
 

@@ -4,7 +4,6 @@ import MonitorStore
 
 /// The features that a monitor needs to open this store, and to join this quorum.
 package struct FeatureRequirements {
-    private static let key = StoreKey(MonitorKeys.prefix, "feature_set")
 
     /// The on-disk features of the store.
     package private(set) var store = CompatSet.monitorInitial
@@ -14,7 +13,7 @@ package struct FeatureRequirements {
     /// Reads the features that the store requires, and throws if `program` lacks any.
     mutating func load(from reader: any KeyValueReader, monmap: MonMap, program: MonitorProgram) throws {
         defer { monmapChanged(to: monmap) }
-        guard let value = try reader.value(of: Self.key) else { return }
+        guard let value = try reader.value(of: .featureSet) else { return }
         store = try CephDecoder.decode(CompatSet.self, from: value, named: "monitor/feature_set")
         let known = CompatSet.monitorSupported(by: program.newest)
         guard known.canRead(store) else {
@@ -45,7 +44,7 @@ package struct FeatureRequirements {
         guard !wanted.hasSameFeatures(as: store) else { return nil }
         store = wanted
         var transaction = StoreTransaction()
-        transaction.put(Self.key.prefix, Self.key.key, CephEncoder.encode(store))
+        transaction.put(.featureSet, CephEncoder.encode(store))
         return transaction
     }
 

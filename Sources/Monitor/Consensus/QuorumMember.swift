@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
 import MonitorStore
@@ -17,9 +18,9 @@ package final class QuorumMember {
     package var program = MonitorProgram.own
     /// The store prefix of each service.
     package var servicePrefixes: [String] = [] {
-        didSet { prefixesWithCounters = Set(servicePrefixes + [Paxos.prefix]) }
+        didSet { prefixesWithCounters = Set(servicePrefixes + [StorePrefix.paxos]) }
     }
-    package private(set) var prefixesWithCounters: Set = [Paxos.prefix]
+    package private(set) var prefixesWithCounters: Set = [StorePrefix.paxos]
     /// Whether the member leads without a majority. Only a sandbox, which has no peers and no disk, may set this.
     package var leadsAlone = false
     #if FAULT_INJECTION
@@ -73,7 +74,7 @@ package final class QuorumMember {
     /// Reads the keys that a sync does not replace.
     /// - Returns: whether the rest of the store is complete, and should be read with ``loadCommitted(_:)``.
     package func load() throws -> Bool {
-        hasEverJoined = try environment.store.value(of: StoreKey(MonitorKeys.prefix, "joined")) != nil
+        hasEverJoined = try environment.store.value(of: .joined) != nil
         try featureRequirements.load(from: environment.store, monmap: monmap, program: program)
         try elector.load()
         if hasFault(.resumeHalfSync) { return true }
@@ -288,8 +289,8 @@ package final class QuorumMember {
     package func markJoined() {
         hasEverJoined = true
         var transaction = StoreTransaction()
-        transaction.put(MonitorKeys.prefix, "joined", version: 1)
-        transaction.erase(MonitorKeys.mkfs, "monmap")
+        transaction.put(.joined, version: 1)
+        transaction.erase(.initialMonMap)
         writeOutsidePaxos(transaction)
     }
 

@@ -101,7 +101,7 @@ package final class Monitor {
         operations = OperationTracker(environment: environment, limits: .init(self.options))
         self.moreServices = moreServices(serviceHost.context)
         member.servicePrefixes = services.all.map(\.name)
-        for service in self.moreServices { commands.add(type(of: service).commands) }
+        for service in self.moreServices { commands.addCommands(of: service) }
     }
 
     deinit { member.detach() }

@@ -258,7 +258,7 @@ package final class MonitorDaemon: @unchecked Sendable {
     /// Marks the store for `--force-sync`, so that the monitor erases it when it starts and copies a peer's.
     private func markForSync() throws {
         var transaction = StoreTransaction()
-        transaction.put("mon_sync", "force_sync", version: 1)
+        transaction.put(.forceSync, version: 1)
         try store.apply(transaction, sync: true)
     }
 

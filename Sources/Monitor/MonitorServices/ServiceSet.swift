@@ -63,14 +63,22 @@ package final class ServiceSet {
         ] + more
 
     /// The commands of Ceph's services.
-    package static var commands: [Command] {
-        [
-            MDSMapService.commands, OSDMapService.commands, LogService.commands, MonMapService.commands,
-            StretchCommands.commands,
-            AuthService.commands, MgrService.commands, MgrStatService.commands, HealthService.commands,
-            ConfigService.commands,
-            KeyValueService.commands, NVMeofService.commands, PGMapService.commands,
-        ].flatMap(\.self)
+    package static var commands: [Command<ServiceSet>] {
+        func commands<Service: PaxosService>(_ service: @escaping @Sendable (ServiceSet) -> Service)
+            -> [Command<ServiceSet>]
+        {
+            Service.commands.map { $0.through(service) }
+        }
+        let lists: [[Command<ServiceSet>]] = [
+            commands { $0.fileSystems }, commands { $0.osdMaps }, commands { $0.log },
+            commands { $0.monMaps },
+            StretchCommands.commands.map { $0.through { $0.stretchCommands } },
+            commands { $0.auth }, commands { $0.managers }, commands { $0.managerStats },
+            commands { $0.health },
+            commands { $0.config }, commands { $0.keyValues }, commands { $0.gateways },
+            commands { $0.pgMaps },
+        ]
+        return lists.flatMap(\.self)
     }
 
     /// - Parameter more: services besides Ceph's own, for tests.
@@ -86,12 +94,6 @@ package final class ServiceSet {
 
     /// The PG statistics: from the PG map if the monitors keep one, otherwise from the manager.
     package var digest: PGMapDigest { pgMaps.digest ?? managerStats.digest }
-
-    /// The object that a command's handler takes, and the service for which the command waits; nil for the monitor's own commands.
-    package func target(of command: Command) -> (owner: AnyObject, service: any PaxosService)? {
-        if command.owner == ObjectIdentifier(StretchCommands.self) { return (stretchCommands, monMaps) }
-        return all.first { ObjectIdentifier(type(of: $0)) == command.owner }.map { ($0, $0) }
-    }
 
     /// Reads every service from the store without trusting any cache, and checks its newest version.
     package func load() throws {

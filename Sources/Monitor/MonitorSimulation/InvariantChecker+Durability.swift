@@ -1,3 +1,4 @@
+import CephCommon
 import Monitor
 
 /// The invariants that let an operator continue from the leader's store alone.
@@ -5,7 +6,7 @@ extension InvariantChecker {
     /// Checks that the commit itself is durable, because ceph-mon and Ceph's tools do not look for accepted
     /// values.
     func checkLeadersStore(of host: SimulatedHost, holds version: UInt64) {
-        let durable = host.disk.durableNumber("paxos", "last_committed")
+        let durable = host.disk.durableNumber(.lastCommitted(StorePrefix.paxos))
         guard durable < version else { return }
         report(
             .leadersStore,

@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import CephMessages
 import Monitor
@@ -99,25 +100,27 @@ final class InvariantChecker {
 
     /// The keys whose values must never decrease on a disk.
     private static let counters: Set<StoreKey> = [
-        StoreKey("paxos", "last_committed"), StoreKey("paxos", "accepted_pn"), StoreKey("paxos", "last_pn"),
-        StoreKey("paxos", "pending_pn"), StoreKey("monitor", "election_epoch"),
+        StoreKey.lastCommitted(StorePrefix.paxos), StoreKey.acceptedPN, StoreKey.lastPN,
+        StoreKey.pendingPN, StoreKey.electionEpoch,
     ]
 
     func willApply(_ transaction: StoreTransaction, on host: SimulatedHost) {
         var newLast: UInt64?
         for case .put(let key, let value) in transaction.operations {
-            guard key.prefix == "paxos" || key.prefix == "monitor", Self.counters.contains(key) else {
+            guard key.prefix == StorePrefix.paxos || key.prefix == StorePrefix.monitor,
+                Self.counters.contains(key)
+            else {
                 continue
             }
             let new: UInt64 = value.getInteger(at: value.readerIndex, endianness: .little) ?? 0
-            let old = host.disk.number(key.prefix, key.key)
+            let old = host.disk.number(key)
             if new < old {
                 report(.monotonicCounters, "mon.\(host.name) writes \(key.key) \(new), it was \(old)")
             }
             switch key.key {
-            case "last_committed": newLast = new
-            case "pending_pn":
-                let promised = host.disk.number("paxos", "accepted_pn")
+            case StoreKeyName.lastCommitted: newLast = new
+            case StoreKeyName.pendingPN:
+                let promised = host.disk.number(.acceptedPN)
                 if new < promised {
                     report(
                         .monotonicCounters,
@@ -127,7 +130,7 @@ final class InvariantChecker {
             }
         }
         guard let newLast else { return }
-        checkCommit(transaction, from: host.disk.number("paxos", "last_committed"), to: newLast, host)
+        checkCommit(transaction, from: host.disk.number(.lastCommitted(StorePrefix.paxos)), to: newLast, host)
     }
 
     private func checkCommit(
@@ -135,9 +138,9 @@ final class InvariantChecker {
     ) {
         guard new > old else { return }
         for version in max(old + 1, new > 200 ? new - 200 : 0)...new {
-            var value = host.disk.value(of: StoreKey("paxos", String(version)))
+            var value = host.disk.value(of: StoreKey(StorePrefix.paxos, String(version)))
             for case .put(let key, let put) in transaction.operations
-            where key.prefix == "paxos" && key.key == String(version) {
+            where key.prefix == StorePrefix.paxos && key.key == String(version) {
                 value = put
             }
             guard let value else { continue }
@@ -172,7 +175,7 @@ final class InvariantChecker {
         newlyChosen = []
         let needed = process.monitor.monmap.majority
         for version in versions {
-            let key = StoreKey("paxos", String(version))
+            let key = StoreKey(StorePrefix.paxos, String(version))
             let holders = simulation.hosts.filter {
                 // A leader cannot know that a peon's store was corrupted after it accepted the value.
                 $0.disk.value(of: key) == chosen[version] && $0.disk.isDurable(key)
@@ -329,15 +332,18 @@ final class InvariantChecker {
         let hosts = simulation.hosts.filter { !$0.isRetired }
         guard let first = hosts.first else { return }
         // These prefixes may differ. As in Ceph, monitor metadata is committed again when it changes.
-        let own: Set<String> = ["monitor", "monitor_store", "mon_sync", "mkfs", "paxos"]
+        let own: Set<String> = [
+            StorePrefix.monitor, StorePrefix.monitorStore, StorePrefix.sync, StorePrefix.mkfs,
+            StorePrefix.paxos,
+        ]
         let expected = first.disk.listing { !own.contains($0) }
         for host in hosts {
-            let last = host.disk.number("paxos", "last_committed")
+            let last = host.disk.number(.lastCommitted(StorePrefix.paxos))
             if last < newestCommitted {
                 return report(.nothingLost, "mon.\(host.name) ends at version \(last) of \(newestCommitted)")
             }
-            for version in max(host.disk.number("paxos", "first_committed"), 1)...last
-            where host.disk.value(of: StoreKey("paxos", String(version))) != chosen[version] {
+            for version in max(host.disk.number(.firstCommitted(StorePrefix.paxos)), 1)...last
+            where host.disk.value(of: StoreKey(StorePrefix.paxos, String(version))) != chosen[version] {
                 return report(.equalStores, "mon.\(host.name) has a wrong or no paxos/\(version)")
             }
             let found = host.disk.listing { !own.contains($0) }

@@ -11,7 +11,7 @@ final class RegisterService: ServiceState, PaxosService {
     static let prefix = "sim"
     private var pending: [(register: String, text: String)] = []
 
-    static var commands: [Command] { registerCommands }
+    static var commands: [Command<RegisterService>] { registerCommands }
 
     // Registers are read from the store on demand, and a version is plain text.
     func updateFromPaxos() throws {}
@@ -45,14 +45,14 @@ final class RegisterService: ServiceState, PaxosService {
 }
 
 extension RegisterService {
-    private static let registerCommands: [Command] = [
+    private static let registerCommands: [Command<RegisterService>] = [
         .read("sim get name=register,type=CephString") {
-            (service: RegisterService, call) in
+            service, call in
             CommandReply(text: try service.answer(try call.arguments.string("register") ?? ""))
         },
         .write(
             "sim set name=register,type=CephString name=text,type=CephString"
-        ) { (service: RegisterService, call) in
+        ) { service, call in
             let register = try call.arguments.string("register") ?? ""
             let text = try call.arguments.string("text") ?? ""
             service.set(register, to: text)

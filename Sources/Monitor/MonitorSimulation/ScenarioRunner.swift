@@ -1,3 +1,4 @@
+import CephCommon
 import CephMessages
 import Monitor
 import MonitorStore
@@ -303,11 +304,11 @@ final class ScenarioRunner {
 
     private func disks() throws -> [String] {
         try cluster().hosts.map { host in
-            func number(_ key: String) -> UInt64 { host.disk.number("paxos", key) }
-            let last = number("last_committed")
-            let pending = number("pending_v") > last ? ", accepted v\(number("pending_v"))" : ""
+            let number = host.disk.number
+            let last = number(.lastCommitted(StorePrefix.paxos))
+            let pending = number(.pendingVersion) > last ? ", accepted v\(number(.pendingVersion))" : ""
             return
-                "\(host.name) v\(number("first_committed"))..\(last)\(pending), pn \(number("accepted_pn"))"
+                "\(host.name) v\(number(.firstCommitted(StorePrefix.paxos)))..\(last)\(pending), pn \(number(.acceptedPN))"
         }
     }
 

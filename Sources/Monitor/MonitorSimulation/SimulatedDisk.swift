@@ -17,16 +17,15 @@ final class SimulatedDisk: KeyValueReader {
 
     func value(of key: StoreKey) -> ByteBuffer? { values[key] }
 
-    func number(_ prefix: String, _ key: String) -> UInt64 {
-        guard let value = values[StoreKey(prefix, key)] else { return 0 }
+    func number(_ key: StoreKey) -> UInt64 {
+        guard let value = values[key] else { return 0 }
         return value.getInteger(at: value.readerIndex, endianness: .little) ?? 0
     }
 
     /// The number that a key would have after the worst power failure.
-    func durableNumber(_ prefix: String, _ key: String) -> UInt64 {
-        let name = StoreKey(prefix, key)
-        guard let change = unsynced.joined().first(where: { $0.key == name }) else {
-            return number(prefix, key)
+    func durableNumber(_ key: StoreKey) -> UInt64 {
+        guard let change = unsynced.joined().first(where: { $0.key == key }) else {
+            return number(key)
         }
         return change.old.flatMap { $0.getInteger(at: $0.readerIndex, endianness: .little) } ?? 0
     }

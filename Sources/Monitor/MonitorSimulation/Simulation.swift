@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
 import Consensus
@@ -156,7 +157,8 @@ package final class Simulation {
         sites?.stop()
         run(seconds: 25)
         // A tick may have begun a commit just now.
-        if Set(hosts.filter { !$0.isRetired }.map { $0.disk.number("paxos", "last_committed") }).count > 1
+        if Set(hosts.filter { !$0.isRetired }.map { $0.disk.number(.lastCommitted(StorePrefix.paxos)) }).count
+            > 1
             || hosts.contains(where: { $0.process?.monitor.paxos.isActive == false })
         {
             run(seconds: 2)

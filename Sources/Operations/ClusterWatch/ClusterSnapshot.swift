@@ -24,21 +24,21 @@ struct ClusterSnapshot: Sendable {
     init(_ store: any KeyValueReader) throws {
         monMap = try MonMap.stored(in: store)
         let maps = MapVersions(reader: store)
-        if let epoch = try store.version("osdmap", "last_committed"), epoch > 0 {
+        if let epoch = try store.version(.lastCommitted(StorePrefix.osdMap)), epoch > 0 {
             osdMap = try maps.osdMap(epoch)
-            osdMapSize = try store.value(of: StoreKey("osdmap", "full_\(epoch)"))?.readableBytes ?? 0
+            osdMapSize = try store.value(of: .full(StorePrefix.osdMap, epoch))?.readableBytes ?? 0
         }
-        oldestEpoch = try store.version("osdmap", "first_committed") ?? 0
-        if let version = try store.version("auth", "last_committed"), version > 0 {
+        oldestEpoch = try store.version(.firstCommitted(StorePrefix.osdMap)) ?? 0
+        if let version = try store.version(.lastCommitted(StorePrefix.auth)), version > 0 {
             keys = try maps.auth(version)
         }
-        try store.forEach(prefix: "health") { _, key, value in
+        try store.forEach(prefix: StorePrefix.health) { _, key, value in
             try applyHealth(String(cephBytes: key), ByteBuffer(bytes: value))
             return true
         }
-        let last = try store.version("logm", "last_committed") ?? 0
+        let last = try store.version(.lastCommitted(StorePrefix.log)) ?? 0
         for version in (last - min(last, 200))..<(last == .max ? last : last + 1) {
-            guard let value = try store.value(of: StoreKey("logm", "\(version)")) else { continue }
+            guard let value = try store.value(of: StoreKey(StorePrefix.log, "\(version)")) else { continue }
             recordCommands(try LogVersion.decode(from: value).entries, version)
         }
     }
@@ -50,29 +50,30 @@ struct ClusterSnapshot: Sendable {
         for case .put(let key, let value) in commit.operations {
             let version = UInt64(key.key)
             switch (key.prefix, version) {
-            case ("osdmap", let epoch?):
+            case (StorePrefix.osdMap, let epoch?):
                 let old = osdMap
                 try osdMap.apply(try OSDMap.Incremental.decode(from: value))
                 guard UInt64(osdMap.epoch) == epoch else { throw MissingCommit() }
                 events.append(.change(from: old, to: osdMap, at: time))
-            case ("osdmap", nil) where key.key.hasPrefix("full_") && key.key != "full_latest":
+            case (StorePrefix.osdMap, nil)
+            where key.key.hasPrefix(StoreKeyName.fullStem) && key.key != StoreKeyName.fullLatest:
                 osdMapSize = value.readableBytes
-            case ("osdmap", nil) where key.key == "first_committed":
+            case (StorePrefix.osdMap, nil) where key.key == StoreKeyName.firstCommitted:
                 oldestEpoch = try CephDecoder.decode(
                     UInt64.self, from: value, named: "osdmap/first_committed")
-            case ("monmap", .some):
+            case (StorePrefix.monMap, .some):
                 let old = monMap
                 monMap = try MonMap.decode(from: value)
                 if old.epoch != monMap.epoch { events.append(.change(from: old, to: monMap, at: time)) }
-            case ("auth", let number?):
+            case (StorePrefix.auth, let number?):
                 try keys.apply(AuthVersion.decode(from: value))
                 guard keys.keys.version == number else { throw MissingCommit() }
-            case ("logm", let number?):
+            case (StorePrefix.log, let number?):
                 let entries = try LogVersion.decode(from: value).entries
                 recordCommands(entries, number)
                 events += HistoryEvent.lines(
                     entries.filter { $0.channel != LogChannel.audit }, version: number)
-            case ("health", _): try applyHealth(key.key, value)
+            case (StorePrefix.health, _): try applyHealth(key.key, value)
             default: break
             }
         }
@@ -82,7 +83,9 @@ struct ClusterSnapshot: Sendable {
     private mutating func applyHealth(_ key: String, _ value: ByteBuffer) throws {
         switch key {
         // `quorum` and `leader` hold the monitors' own checks, which the key `health` combines.
-        case "quorum", "leader", "first_committed", "last_committed", "format_version": break
+        case "quorum", "leader", StoreKeyName.firstCommitted, StoreKeyName.lastCommitted,
+            StoreKeyName.formatVersion:
+            break
         case "mutes": mutes = Set(try HealthMutes.decode(from: value).mutes.keys)
         default: checks[key] = value.readableBytes > 0 ? try HealthCheckMap.decode(from: value) : nil
         }

@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import FoundationEssentials
 import NIOConcurrencyHelpers
@@ -32,7 +33,7 @@ final class FollowerStatus: Sendable {
     var current: State { state.withLockedValue { $0 } }
 
     func received(_ commits: [Commit]) {
-        let reports = commits.last { $0.transaction.operations.contains { $0.prefix == "mgrstat" } }
+        let reports = commits.last { $0.transaction.operations.contains { $0.prefix == StorePrefix.mgrStat } }
         change { state in
             state.lastReply = .now()
             if let reports { state.reported = reports.time }

@@ -27,7 +27,7 @@ struct Timeline: Sendable {
         begin = try archive.firstTime?.seconds1970
         end = try archive.lastCommit?.time.seconds1970 ?? 0
         gaps = try archive.gaps()
-        let services = ["monmap", "osdmap", "mdsmap", "logm"]
+        let services = [StorePrefix.monMap, StorePrefix.osdMap, StorePrefix.mdsMap, StorePrefix.log]
         try ArchiveHistory(archive, services: services, log: LogChoice(hasAudit: false, level: .info))
             .forEach(since: nil, until: nil) { insert($0) }
         isRead = true
@@ -55,7 +55,7 @@ struct Timeline: Sendable {
     private mutating func insert(_ event: HistoryEvent) {
         // Not the maximum: versions go back after a recovery.
         newestVersions[event.service] = event.version
-        if event.service == "logm", let time = event.time?.seconds1970 {
+        if event.service == StorePrefix.log, let time = event.time?.seconds1970 {
             for line in event.changes {
                 let level = String(line.prefix { $0 != " " })
                 health.add(String(line.dropFirst(level.count + 1)), level: level, at: time)

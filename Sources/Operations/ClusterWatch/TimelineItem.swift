@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import StatusPage
 import StoreAnalysis
@@ -27,16 +28,17 @@ struct TimelineItem: Sendable, Equatable {
             TimelineItem(time: time, row: row, level: level, text: text)
         }
         switch event.service {
-        case "logm": return event.changes.compactMap { logLine($0).map { item($0.row, $0.level, $0.text) } }
-        case "monmap":
+        case StorePrefix.log:
+            return event.changes.compactMap { logLine($0).map { item($0.row, $0.level, $0.text) } }
+        case StorePrefix.monMap:
             return event.changes.filter { !$0.hasPrefix("the oldest version") }.map {
                 item(.monitors, $0.contains(" removed") ? "[WRN]" : "[INF]", $0.upTo(" at ["))
             }
-        case "mdsmap":
+        case StorePrefix.mdsMap:
             return event.changes.filter {
                 $0.hasPrefix("file system") && ($0.contains(" created on") || $0.hasSuffix(" removed"))
             }.map { item(.pools, $0.hasSuffix(" removed") ? "[WRN]" : "[INF]", $0) }
-        case "osdmap":
+        case StorePrefix.osdMap:
             let osds = event.changes.filter(isAboutOSDs).map { $0.upTo(" at [") }
             var items = event.changes.filter(isAboutPools).map {
                 item(.pools, $0.hasSuffix(" removed") ? "[WRN]" : "[INF]", $0.upTo(": "))

@@ -1,7 +1,6 @@
 import CephPlacement
 import FoundationEssentials
 import Messenger
-import MonitorHarness
 import NIOCore
 
 /// The steps of `monbench large`, and their results.

@@ -28,7 +28,9 @@ struct DecodedValue {
         isPaxosVersion(key) || StoredValues.type(prefix: key.prefix, key: key.key) != nil
     }
 
-    static func isPaxosVersion(_ key: StoreKey) -> Bool { key.prefix == "paxos" && UInt64(key.key) != nil }
+    static func isPaxosVersion(_ key: StoreKey) -> Bool {
+        key.prefix == StorePrefix.paxos && UInt64(key.key) != nil
+    }
 
     /// Dumps a decoded value. A decoding error is printed in its place, and the output continues.
     static func dump(_ value: ByteBuffer, of key: StoreKey, to formatter: inout CephFormatter) {

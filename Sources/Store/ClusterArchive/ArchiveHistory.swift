@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import MonitorStore
 import StoreAnalysis
@@ -25,7 +26,7 @@ package struct ArchiveHistory {
         func warnOfLoss(_ loss: String) { warn("\(loss); the history may be incomplete") }
         for name in names(since: since) {
             let hasStates = archive.segments.contains(name)
-            if !hasStates || !services.contains("mgrstat"),
+            if !hasStates || !services.contains(StorePrefix.mgrStat),
                 let file = try archive.unlessCorrupt(EventsFile(name, archive.keys), report: warnOfLoss)
                     ?? nil
             {
@@ -67,7 +68,8 @@ extension Archive {
         let start = try start(of: segment)
         let order = try PaxosOrder(of: [segment], afterRollback: start.isRollback)
         let reader = try segment.everyVersion(
-            without: services.contains("mgrstat") ? ["paxos"] : ["paxos", "mgrstat"])
+            without: services.contains(StorePrefix.mgrStat)
+                ? [StorePrefix.paxos] : [StorePrefix.paxos, StorePrefix.mgrStat])
         try StoreHistory(reader: reader, order: order, services: services, log: log, after: start.known)
             .forEach { if $0.version > start.known[$0.service] ?? 0 { try body($0) } }
     }

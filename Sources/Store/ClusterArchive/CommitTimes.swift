@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
@@ -107,8 +108,8 @@ package struct CommitTimes {
         var maps = StoreTransaction()
         var stamps: [UTime] = []
         for case .put(let key, let value) in commit.operations {
-            if key.prefix != "logm" {
-                maps.put(key.prefix, key.key, value)
+            if key.prefix != StorePrefix.log {
+                maps.put(key, value)
             } else if UInt64(key.key) != nil, let version = try? LogVersion.decode(from: value) {
                 stamps += version.entries.filter { $0.name.type == .mon }.map(\.stamp)
             }

@@ -1,4 +1,4 @@
-import COpenSSLCMS
+import COpenSSL
 import CephAuth
 import MonitorStore
 import NIOCore

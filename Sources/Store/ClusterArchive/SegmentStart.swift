@@ -21,8 +21,8 @@ struct SegmentStart {
     ///   - reported: the newest version of each service in the events before the copy, which outlive thinned states.
     init(copy: ArchivedStore, before: ArchivedStore?, reported: [String: UInt64] = [:]) throws {
         for service in StoreHistory.services {
-            let newest = try copy.version(service, "last_committed") ?? 0
-            let previous = try before?.version(service, "last_committed") ?? 0
+            let newest = try copy.version(.lastCommitted(service)) ?? 0
+            let previous = try before?.version(.lastCommitted(service)) ?? 0
             var shared = min(newest, previous)
             while shared > 0, let value = try copy.value(of: Self.key(service, shared)),
                 try before?.value(of: Self.key(service, shared)) != value
@@ -34,8 +34,8 @@ struct SegmentStart {
 
     /// A key whose value identifies a version. The central configuration keeps its history among the config-keys.
     private static func key(_ service: String, _ version: UInt64) -> StoreKey {
-        service == "config"
-            ? StoreKey(StoredValues.userPrefix, ConfigChangeSet.keyPrefix(of: version))
+        service == StorePrefix.config
+            ? StoreKey(StorePrefix.configKeys, ConfigChangeSet.keyPrefix(of: version))
             : StoreKey(service, "\(version)")
     }
 }

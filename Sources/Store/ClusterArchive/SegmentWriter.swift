@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
@@ -159,8 +160,8 @@ package final class SegmentBuilder {
     package func append(_ transaction: StoreTransaction) throws {
         for case .put(let key, let value) in transaction.operations {
             guard let version = UInt64(key.key) else { continue }
-            if key.prefix == "paxos" { checksums[version] = CRC32C.checksum(value, seed: 0) }
-            if key.prefix == "monmap", version > monMap?.version ?? 0 { monMap = (version, value) }
+            if key.prefix == StorePrefix.paxos { checksums[version] = CRC32C.checksum(value, seed: 0) }
+            if key.prefix == StorePrefix.monMap, version > monMap?.version ?? 0 { monMap = (version, value) }
         }
         let record = ArchivedRecord(transaction, version: 0, time: time)
         waiting.append(record)

@@ -91,7 +91,8 @@ private struct NewestValues {
 
     /// Whether a key holds a version, such as `19`, `full_19` or `config-history/5/…`.
     private static func isVersion(_ key: StoreKey) -> Bool {
-        guard key.prefix != StoredValues.userPrefix else { return key.key.hasPrefix("config-history/") }
-        return key.key.utf8.first.map { (0x30...0x39).contains($0) } ?? false || key.key.hasPrefix("full_")
+        guard key.prefix != StorePrefix.configKeys else { return key.key.hasPrefix("config-history/") }
+        return key.key.utf8.first.map { (0x30...0x39).contains($0) } ?? false
+            || key.key.hasPrefix(StoreKeyName.fullStem)
     }
 }

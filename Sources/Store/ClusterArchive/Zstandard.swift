@@ -1,4 +1,4 @@
-import CZstandard
+import CCompression
 import MonitorStore
 import NIOCore
 

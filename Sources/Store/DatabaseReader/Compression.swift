@@ -1,8 +1,4 @@
-import CBZip2
-import CLZ4
-import CSnappy
-import CZlib
-import CZstandard
+import CCompression
 
 /// The compression of a block, given by the byte that follows it. LevelDB uses only Snappy.
 enum Compression {
@@ -197,7 +193,7 @@ final class BlockScratch {
         stream.avail_in = UInt32(input.count)
         stream.next_out = buffer.base
         stream.avail_out = UInt32(space)
-        let status = CZlib.inflate(&stream, Z_FINISH)
+        let status = CCompression.inflate(&stream, Z_FINISH)
         if status == Z_STREAM_END { return space - Int(stream.avail_out) }
         guard status == Z_BUF_ERROR || status == Z_OK, stream.avail_out == 0 else {
             throw Problem(reason: "malformed zlib block")

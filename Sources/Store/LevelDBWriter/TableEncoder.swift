@@ -1,4 +1,4 @@
-import CSnappy
+import CCompression
 import DatabaseReader
 
 /// Encodes blocks as a table file (LevelDB doc/table_format.md): data blocks, an empty metaindex, the index,

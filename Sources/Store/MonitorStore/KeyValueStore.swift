@@ -90,8 +90,12 @@ extension KeyValueReader {
     /// A version number: eight bytes, little-endian; nil if the key is absent.
     /// - Throws: ``StoreError``, or `CephDecodingError` if the value is not a number.
     public func version(_ prefix: String, _ key: String) throws -> UInt64? {
-        guard let value = try value(of: StoreKey(prefix, key)) else { return nil }
-        return try CephDecoder.decode(UInt64.self, from: value, named: "\(prefix)/\(key)")
+        try version(StoreKey(prefix, key))
+    }
+
+    package func version(_ key: StoreKey) throws -> UInt64? {
+        guard let value = try value(of: key) else { return nil }
+        return try CephDecoder.decode(UInt64.self, from: value, named: key.description)
     }
 
     /// Whether any key has this prefix.

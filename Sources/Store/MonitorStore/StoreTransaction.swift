@@ -56,6 +56,10 @@ public struct StoreTransaction: Equatable, Sendable {
         count(.erase(StoreKey(prefix, key)))
     }
 
+    package mutating func put(_ key: StoreKey, _ value: ByteBuffer) { count(.put(key, value)) }
+    package mutating func put(_ key: StoreKey, version: UInt64) { put(key.prefix, key.key, version: version) }
+    package mutating func erase(_ key: StoreKey) { count(.erase(key)) }
+
     /// Erases the keys from `start` (included) to `end` (excluded).
     public mutating func eraseRange(_ prefix: String, from start: String, to end: String) {
         count(.eraseRange(prefix: prefix, start: start, end: end))

@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import CephPlacement
 import MonitorStore
@@ -24,7 +25,7 @@ package struct CrushRewrite {
     ///   - goodEpoch: a negative number counts back from the last committed epoch.
     ///   - crush: the new map; nil takes that of the good epoch.
     package init(_ store: any KeyValueReader, goodEpoch: Int64, crush: CrushMap?) throws {
-        guard let last = try store.version("osdmap", "last_committed"), last > 0 else {
+        guard let last = try store.version(.lastCommitted(StorePrefix.osdMap)), last > 0 else {
             throw Failure(description: "the store has no OSD maps")
         }
         let back = goodEpoch.magnitude
@@ -52,8 +53,8 @@ package struct CrushRewrite {
         }
         report("adding a new epoch #\(lastEpoch + 1)")
         try addEpoch(to: &content)
-        content.put("osdmap", "full_latest", version: lastEpoch + 1)
-        content.put("osdmap", "last_committed", version: lastEpoch + 1)
+        content.put(.fullLatest(StorePrefix.osdMap), version: lastEpoch + 1)
+        content.put(.lastCommitted(StorePrefix.osdMap), version: lastEpoch + 1)
         return content
     }
 
@@ -63,11 +64,11 @@ package struct CrushRewrite {
         let bytes = content.encoded()
         report("adding pending commit \(version) \(bytes.readableBytes) bytes")
         var transaction = StoreTransaction()
-        transaction.put("paxos", version, bytes)
-        transaction.put("paxos", "pending_v", version: version)
+        transaction.put(StorePrefix.paxos, version, bytes)
+        transaction.put(.pendingVersion, version: version)
         // The proposal number must exceed every accepted one, and differ from those that monitors generate.
-        let accepted = try store.version("paxos", "accepted_pn") ?? 0
-        transaction.put("paxos", "pending_pn", version: (accepted / 100 &+ 4) &* 100 &+ 1)
+        let accepted = try store.version(.acceptedPN) ?? 0
+        transaction.put(.pendingPN, version: (accepted / 100 &+ 4) &* 100 &+ 1)
         return transaction
     }
 
@@ -76,15 +77,15 @@ package struct CrushRewrite {
     package func commit(_ content: StoreTransaction) throws -> StoreTransaction {
         let version = try nextPaxosVersion
         var transaction = StoreTransaction()
-        transaction.put("paxos", version, content.encoded())
-        transaction.put("paxos", "last_committed", version: version)
+        transaction.put(StorePrefix.paxos, version, content.encoded())
+        transaction.put(.lastCommitted(StorePrefix.paxos), version: version)
         transaction.append(content)
         return transaction
     }
 
     private var nextPaxosVersion: UInt64 {
         get throws {
-            let last = try store.version("paxos", "last_committed") ?? 0
+            let last = try store.version(.lastCommitted(StorePrefix.paxos)) ?? 0
             guard last < .max else {
                 throw Failure(
                     description: "cannot add a Paxos version: paxos/last_committed is at its maximum")
@@ -97,7 +98,7 @@ package struct CrushRewrite {
         var map = try Self.fullMap(epoch, in: store)
         map.crush = crush
         let crc = putFull(map, in: &content)
-        guard let value = try store.value(of: StoreKey("osdmap", "\(epoch)")) else {
+        guard let value = try store.value(of: StoreKey(StorePrefix.osdMap, "\(epoch)")) else {
             throw Failure(description: "cannot rewrite the CRUSH map: osdmap/\(epoch) is missing")
         }
         var incremental = try OSDMap.Incremental.decode(from: value)
@@ -108,7 +109,8 @@ package struct CrushRewrite {
             incremental.fullMap = map.encodedWithCRC(features: map.encodingFeatures).bytes
         }
         incremental.fullCRC = crc
-        content.put("osdmap", epoch, incremental.encodedWithCRC(features: map.encodingFeatures).bytes)
+        content.put(
+            StorePrefix.osdMap, epoch, incremental.encodedWithCRC(features: map.encodingFeatures).bytes)
     }
 
     private func addEpoch(to content: inout StoreTransaction) throws {
@@ -124,17 +126,18 @@ package struct CrushRewrite {
         incremental.crush = crush.encoded(features: map.encodingFeatures)
         incremental.fullCRC = putFull(map, in: &content)
         content.put(
-            "osdmap", UInt64(map.epoch), incremental.encodedWithCRC(features: map.encodingFeatures).bytes)
+            StorePrefix.osdMap, UInt64(map.epoch),
+            incremental.encodedWithCRC(features: map.encodingFeatures).bytes)
     }
 
     private func putFull(_ map: OSDMap, in content: inout StoreTransaction) -> UInt32? {
         let (bytes, crc) = map.encodedWithCRC(features: map.encodingFeatures)
-        content.put("osdmap", "full_\(map.epoch)", bytes)
+        content.put(.full(StorePrefix.osdMap, map.epoch), bytes)
         return crc
     }
 
     private static func fullMap(_ epoch: UInt64, in store: any KeyValueReader) throws -> OSDMap {
-        guard let value = try store.value(of: StoreKey("osdmap", "full_\(epoch)")) else {
+        guard let value = try store.value(of: .full(StorePrefix.osdMap, epoch)) else {
             throw Failure(description: "cannot rewrite the CRUSH map: osdmap/full_\(epoch) is missing")
         }
         return try OSDMap.decode(from: value)

@@ -1,4 +1,5 @@
 import ByteText
+import CephCommon
 import CephEncoding
 import MonitorStore
 
@@ -88,11 +89,12 @@ package enum Remedy: Hashable, Sendable {
     /// change the other findings.
     var stage: Int {
         switch self {
-        case .put(let key, _) where key.prefix == "paxos": key.key == "first_committed" ? 2 : 0
+        case .put(let key, _) where key.prefix == StorePrefix.paxos:
+            key.key == StoreKeyName.firstCommitted ? 2 : 0
         // Values must be restored from the Paxos log before any of the log is erased.
         case .replay: 1
         case .restartLog: 2
-        case .eraseVersions(let prefix, _, _, _): prefix == "paxos" ? 2 : 4
+        case .eraseVersions(let prefix, _, _, _): prefix == StorePrefix.paxos ? 2 : 4
         case .put, .putMagic: 3
         case .restartOSDMaps: 4
         case .rebuildFullMap: 5

@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import CephPlacement
 import MonitorStore
@@ -5,23 +6,23 @@ import NIOCore
 
 /// The offline repair of an `osdmap_manifest` that pins trimmed maps. A leader proposes the same change.
 enum ManifestRepair {
-    static let key = StoreKey("osdmap", "osdmap_manifest")
+    static let key = StoreKey(StorePrefix.osdMap, "osdmap_manifest")
 
     /// Lets the OSD map history begin at `start`; nil if the manifest or `first_committed` cannot be read.
     static func transaction(start: UInt64, in reader: any KeyValueReader) throws -> StoreTransaction? {
         guard let manifest = try reader.value(of: key).flatMap(decode),
-            let first = try reader.version("osdmap", "first_committed"), first <= start
+            let first = try reader.version(.firstCommitted(StorePrefix.osdMap)), first <= start
         else { return nil }
         var transaction = StoreTransaction()
-        for version in try reader.keys(of: "osdmap").compactMap({ versionNumber($0) })
+        for version in try reader.keys(of: StorePrefix.osdMap).compactMap({ versionNumber($0) })
         where version >= first && version < start {
-            transaction.erase("osdmap", String(version))
+            transaction.erase(StorePrefix.osdMap, String(version))
         }
-        transaction.put("osdmap", "first_committed", version: start)
+        transaction.put(.firstCommitted(StorePrefix.osdMap), version: start)
         if let rest = manifest.trimmed(to: start) {
-            transaction.put(key.prefix, key.key, CephEncoder.encode(rest))
+            transaction.put(key, CephEncoder.encode(rest))
         } else {
-            transaction.erase(key.prefix, key.key)
+            transaction.erase(key)
         }
         return transaction
     }
@@ -31,8 +32,9 @@ enum ManifestRepair {
         -> Bool
     {
         guard other.prefix == key.prefix, let version = replay.outcomes[key]?.paxosVersion,
-            let first = try? reader.version("osdmap", "first_committed"),
-            other == key || other.key == "first_committed" || versionNumber(other.key) ?? .max < first,
+            let first = try? reader.version(.firstCommitted(StorePrefix.osdMap)),
+            other == key || other.key == StoreKeyName.firstCommitted
+                || versionNumber(other.key) ?? .max < first,
             case .put(let value) = try PaxosReplay.value(of: key, after: version, in: reader),
             let agreed = decode(value), agreed.firstPinned < first
         else { return false }

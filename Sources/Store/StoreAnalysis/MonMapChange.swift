@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
@@ -131,13 +132,13 @@ package struct StoredMonMap: Sendable {
 
     /// - Throws: ``MonMapChange/Failure`` if the store has no monmap.
     package init(in store: some KeyValueReader) throws {
-        hasUnfinishedSync = try store.value(of: StoreKey("mon_sync", "in_sync")) != nil
-        if hasUnfinishedSync, let value = try store.value(of: StoreKey("mon_sync", "latest_monmap")) {
+        hasUnfinishedSync = try store.value(of: .inSync) != nil
+        if hasUnfinishedSync, let value = try store.value(of: .monMapBeforeSync) {
             (map, version) = (try MonMap.decode(from: value), nil)
             return
         }
-        if let last = try store.version("monmap", "last_committed"), last > 0 {
-            guard let value = try store.value(of: StoreKey("monmap", "\(last)")) else {
+        if let last = try store.version(.lastCommitted(StorePrefix.monMap)), last > 0 {
+            guard let value = try store.value(of: StoreKey(StorePrefix.monMap, "\(last)")) else {
                 throw MonMapChange.Failure(
                     description:
                         "cannot read the monmap: monmap/\(last), the last committed version, is "
@@ -147,7 +148,7 @@ package struct StoredMonMap: Sendable {
             (map, version) = (try MonMap.decode(from: value), last)
             return
         }
-        guard let value = try store.value(of: StoreKey("mkfs", "monmap")) else {
+        guard let value = try store.value(of: .initialMonMap) else {
             throw MonMapChange.Failure(description: "the store has no monmap")
         }
         (map, version) = (try MonMap.decode(from: value), nil)
@@ -158,15 +159,15 @@ package struct StoredMonMap: Sendable {
         var transaction = StoreTransaction()
         let level = max(new.minMonRelease, .pacific)
         guard let version else {
-            transaction.put("mkfs", "monmap", new.encoded(level: level))
+            transaction.put(.initialMonMap, new.encoded(level: level))
             return transaction
         }
         var new = new
         new.epoch = UInt32(clamping: version &+ 1)
         let latest = LatestMonMap(version: version &+ 1, map: new)
-        transaction.put("monmap", version &+ 1, new.encoded(level: level))
-        transaction.put("monmap", "latest", latest.encoded(level: level))
-        transaction.put("monmap", "last_committed", version: version &+ 1)
+        transaction.put(StorePrefix.monMap, version &+ 1, new.encoded(level: level))
+        transaction.put(StorePrefix.monMap, "latest", latest.encoded(level: level))
+        transaction.put(.lastCommitted(StorePrefix.monMap), version: version &+ 1)
         return transaction
     }
 }

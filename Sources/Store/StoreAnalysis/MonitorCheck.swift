@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import MonitorStore
 
@@ -18,8 +19,8 @@ extension StoreChecker {
             list.add(.error, "database", "contains no keys", fix: .advice(Self.elsewhere))
             return
         }
-        let key = StoreKey("monitor", "magic")
-        let magic = try value("monitor", "magic", as: StoredText.self)
+        let key = StoreKey.magic
+        let magic = try value(.magic, as: StoredText.self)
         if magic != StoredText.monitorMagic {
             list.add(
                 .error, key,
@@ -31,10 +32,10 @@ extension StoreChecker {
 
     /// Checks that all maps belong to one cluster.
     private mutating func checkFSIDs() throws {
-        let own = try value("monitor", "cluster_uuid", as: StoredText.self)?.line
+        let own = try value(.clusterUUID, as: StoredText.self)?.line
         var newest: CephUUID?
-        if let version = scan.usable("monmap").last {
-            newest = try value("monmap", "\(version)", as: MonMap.self)?.fsid
+        if let version = scan.usable(StorePrefix.monMap).last {
+            newest = try value(StoreKey(StorePrefix.monMap, "\(version)"), as: MonMap.self)?.fsid
         }
         if let own, let newest, own != newest.description {
             list.add(
@@ -53,11 +54,11 @@ extension StoreChecker {
     }
 
     private mutating func checkSynchronization() throws {
-        for mark in ["in_sync", "force_sync"] {
-            guard try reader.value(of: StoreKey("mon_sync", mark)) != nil else { continue }
+        for mark in [StoreKeyName.inSync, StoreKeyName.forceSync] {
+            guard try reader.value(of: StoreKey(StorePrefix.sync, mark)) != nil else { continue }
             list.add(
                 .warning, "mon_sync/\(mark)",
-                mark == "in_sync"
+                mark == StoreKeyName.inSync
                     ? "a sync from another monitor was interrupted, so the store may be inconsistent"
                     : "a full sync from another monitor was requested",
                 fix: .advice(

@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import MonitorStore
 
@@ -29,9 +30,9 @@ enum NewerRelease {
     }
 
     private static func newestMonMap(in store: any KeyValueReader) throws -> (UInt64, MonMap)? {
-        guard let counter = try store.value(of: StoreKey("monmap", "last_committed")),
+        guard let counter = try store.value(of: .lastCommitted(StorePrefix.monMap)),
             let last = try? StoredNumber.decode(from: counter).number,
-            let value = try store.value(of: StoreKey("monmap", "\(last)")),
+            let value = try store.value(of: StoreKey(StorePrefix.monMap, "\(last)")),
             let map = try? MonMap.decode(from: value)
         else { return nil }
         return (last, map)
@@ -39,7 +40,7 @@ enum NewerRelease {
 
     /// The required features of which both the id and the name are unknown.
     private static func newFeatures(in store: any KeyValueReader) throws -> [String] {
-        guard let value = try store.value(of: StoreKey("monitor", "feature_set")),
+        guard let value = try store.value(of: .featureSet),
             let features = try? CompatSet.decode(from: value)
         else { return [] }
         let known = CompatSet.monitorSupported(by: .newest).incompat.names.elements

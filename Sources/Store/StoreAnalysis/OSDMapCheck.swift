@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import CephPlacement
 import MonitorStore
@@ -21,7 +22,7 @@ enum OSDMapRebuild {
     /// The correct contents of `osdmap/full_EPOCH`, from the map before it and the incremental.
     static func bytes(of epoch: UInt64, in reader: any KeyValueReader) throws -> ByteBuffer? {
         guard epoch > 0, let map = try before(epoch, in: reader),
-            let value = try reader.value(of: StoreKey("osdmap", "\(epoch)")),
+            let value = try reader.value(of: StoreKey(StorePrefix.osdMap, "\(epoch)")),
             let change = try? OSDMap.Incremental.decode(from: value), change.verifiedCRC == true
         else { return nil }
         return apply(change, to: map)?.bytes
@@ -29,7 +30,7 @@ enum OSDMapRebuild {
 
     private static func before(_ epoch: UInt64, in reader: any KeyValueReader) throws -> OSDMap? {
         if epoch == 1 { return OSDMap() }
-        guard let value = try reader.value(of: StoreKey("osdmap", "full_\(epoch - 1)")) else { return nil }
+        guard let value = try reader.value(of: .full(StorePrefix.osdMap, epoch - 1)) else { return nil }
         let map = try? OSDMap.decode(from: value)
         return map?.verifiedCRC == true ? map : nil
     }
@@ -37,13 +38,13 @@ enum OSDMapRebuild {
 
 extension StoreChecker {
     mutating func checkOSDMaps() throws {
-        guard let first = try counter("osdmap", "first_committed"),
-            let last = try counter("osdmap", "last_committed"), first > 0, first <= last
+        guard let first = try counter(.firstCommitted(StorePrefix.osdMap)),
+            let last = try counter(.lastCommitted(StorePrefix.osdMap)), first > 0, first <= last
         else { return }
-        let changes = scan.usable("osdmap")
-        let fulls = scan.usableFulls("osdmap")
+        let changes = scan.usable(StorePrefix.osdMap)
+        let fulls = scan.usableFulls(StorePrefix.osdMap)
         // A full map is committed with its incremental; full_latest is written later, by each monitor.
-        let latest = min(try counter("osdmap", "full_latest") ?? last, last)
+        let latest = min(try counter(.fullLatest(StorePrefix.osdMap)) ?? last, last)
         if latest < last, changes.contains(last) {
             list.add(
                 .info, "osdmap/full_latest", "is \(latest): the monitor advances it to \(last) at startup")
@@ -82,11 +83,11 @@ extension StoreChecker {
 
     private mutating func step(_ epoch: UInt64, isStored: Bool, _ walk: inout OSDMapWalk) throws {
         if epoch == 1 { walk.map = OSDMap() }
-        let change = try value("osdmap", "\(epoch)", as: OSDMap.Incremental.self)
+        let change = try value(StoreKey(StorePrefix.osdMap, "\(epoch)"), as: OSDMap.Incremental.self)
         walk.wasMade = false
         walk.hasChecksum = change?.fullCRC != nil
         guard let map = walk.map, UInt64(map.epoch) + 1 == epoch, let change, change.fullCRC != nil else {
-            walk.map = try value("osdmap", "full_\(epoch)", as: OSDMap.self)
+            walk.map = try value(.full(StorePrefix.osdMap, epoch), as: OSDMap.self)
             return
         }
         guard let (made, bytes) = OSDMapRebuild.apply(change, to: map) else {
@@ -94,12 +95,12 @@ extension StoreChecker {
                 .error, "osdmap/\(epoch)",
                 "does not produce a full map with the expected checksum when applied to the previous map",
                 fix: .advice(Self.elsewhere))
-            walk.map = try value("osdmap", "full_\(epoch)", as: OSDMap.self)
+            walk.map = try value(.full(StorePrefix.osdMap, epoch), as: OSDMap.self)
             return
         }
         walk.wasMade = true
         walk.map = made
-        if isStored, try reader.value(of: StoreKey("osdmap", "full_\(epoch)")) != bytes {
+        if isStored, try reader.value(of: .full(StorePrefix.osdMap, epoch)) != bytes {
             list.add(
                 .error, "osdmap/full_\(epoch)",
                 "does not match the previous map with osdmap/\(epoch) applied",

@@ -1,3 +1,4 @@
+import CephCommon
 import MonitorStore
 
 // Checks of the Paxos log. It has one transaction for each version from `first_committed` to
@@ -21,17 +22,18 @@ struct PaxosState {
 extension StoreChecker {
     /// - Returns: the result of replaying the log, or nil if the store has no log.
     mutating func checkPaxos() throws -> PaxosReplay? {
-        guard scan.prefixes["paxos"] != nil else {
+        guard scan.prefixes[StorePrefix.paxos] != nil else {
             // A store has no log between mkfs and the first start.
-            if scan.prefixes["mkfs"] == nil, scan.keys > 0 {
+            if scan.prefixes[StorePrefix.mkfs] == nil, scan.keys > 0 {
                 list.add(
-                    .warning, "paxos", "has no keys: this monitor has never joined a quorum")
+                    .warning, StorePrefix.paxos, "has no keys: this monitor has never joined a quorum")
             }
             return nil
         }
         var state = PaxosState(
-            first: try counter("paxos", "first_committed"), last: try counter("paxos", "last_committed"),
-            pending: try counter("paxos", "pending_v"), versions: scan.usable("paxos"))
+            first: try counter(.firstCommitted(StorePrefix.paxos)),
+            last: try counter(.lastCommitted(StorePrefix.paxos)),
+            pending: try counter(.pendingVersion), versions: scan.usable(StorePrefix.paxos))
         if let newest = try newestAfterLoss(state) { state.pending = newest }
         try checkPaxosLast(state)
         checkPaxosFirst(state)
@@ -46,7 +48,7 @@ extension StoreChecker {
     }
 
     private mutating func checkPaxosLast(_ state: PaxosState) throws {
-        let key = StoreKey("paxos", "last_committed")
+        let key = StoreKey.lastCommitted(StorePrefix.paxos)
         guard let last = state.last else {
             guard let newest = state.versions.last else { return }
             list.add(
@@ -90,8 +92,10 @@ extension StoreChecker {
         else { return nil }
         let replay = try PaxosReplay([newest], unbrokenFrom: newest, in: reader)
         let steps = try replay.outcomes.compactMap { key, outcome -> Bool? in
-            guard key.key == "last_committed", let number = outcome.value?.number else { return nil }
-            let known = try max(counter(key.prefix, key.key) ?? 0, scan.usable(key.prefix).last ?? 0)
+            guard key.key == StoreKeyName.lastCommitted, let number = outcome.value?.number else {
+                return nil
+            }
+            let known = try max(counter(key) ?? 0, scan.usable(key.prefix).last ?? 0)
             return number > known
         }
         return !steps.isEmpty && steps.allSatisfy(\.self) ? newest : nil
@@ -122,7 +126,7 @@ extension StoreChecker {
         + "committed the lost values with its vote"
 
     private mutating func reportMissingLast(_ last: UInt64, _ state: PaxosState) throws {
-        let key = StoreKey("paxos", "last_committed")
+        let key = StoreKey.lastCommitted(StorePrefix.paxos)
         guard let newest = state.versions.newest(upTo: last) else {
             list.add(
                 .error, key, "is \(last), but neither that version nor any earlier one is readable",
@@ -143,16 +147,16 @@ extension StoreChecker {
     /// if the services are at the state of the newest readable version, or if the counter exceeds
     /// `pending_v`. Otherwise the versions are lost, but they were already applied and are no longer needed.
     private func lastFix(_ last: UInt64, _ newest: UInt64, _ state: PaxosState) throws -> Remedy {
-        let isThere = try reader.value(of: StoreKey("paxos", "\(last)")) != nil
+        let isThere = try reader.value(of: StoreKey(StorePrefix.paxos, "\(last)")) != nil
         // A `pending_v` that may be outdated proves nothing.
-        let isBeyond = state.pending.map { last > $0 } ?? false && !mayBeOld(StoreKey("paxos", "pending_v"))
+        let isBeyond = state.pending.map { last > $0 } ?? false && !mayBeOld(.pendingVersion)
         guard try !isThere && (isBeyond || isApplied(newest)) else { return .restartLog(last) }
-        return .put(StoreKey("paxos", "last_committed"), number: newest)
+        return .put(.lastCommitted(StorePrefix.paxos), number: newest)
     }
 
     private mutating func checkPaxosFirst(_ state: PaxosState) {
         guard let last = state.last else { return }
-        let key = StoreKey("paxos", "first_committed")
+        let key = StoreKey.firstCommitted(StorePrefix.paxos)
         let run = state.versions.run(containing: last)
         guard let first = state.first else {
             if let run {
@@ -176,8 +180,8 @@ extension StoreChecker {
                 fix: .repair(.put(key, number: run.lowerBound)))
         }
         guard run.lowerBound > 0 else { return }
-        for part in VersionRuns(scan.versions["paxos"] ?? []).parts(of: 0...run.lowerBound - 1) {
-            outside("paxos", "", part, "below first_committed \(first) and unused")
+        for part in VersionRuns(scan.versions[StorePrefix.paxos] ?? []).parts(of: 0...run.lowerBound - 1) {
+            outside(StorePrefix.paxos, "", part, "below first_committed \(first) and unused")
         }
     }
 
@@ -186,7 +190,7 @@ extension StoreChecker {
     private mutating func checkPaxosChain(
         _ range: ClosedRange<UInt64>, _ run: ClosedRange<UInt64>?, _ versions: VersionRuns
     ) {
-        let firstKey = StoreKey("paxos", "first_committed")
+        let firstKey = StoreKey.firstCommitted(StorePrefix.paxos)
         let fix: Finding.Fix =
             run.map { .repair(.put(firstKey, number: $0.lowerBound)) } ?? .advice(Self.elsewhere)
         for hole in versions.holes(in: range) {
@@ -204,7 +208,7 @@ extension StoreChecker {
     private mutating func checkPaxosPending(_ state: PaxosState) throws {
         guard let last = state.last else { return }
         let next = last == .max ? last : last + 1
-        let key = StoreKey("paxos", "pending_v")
+        let key = StoreKey.pendingVersion
         let explains = try realLast(state, above: last) != nil
         if let pending = state.pending, pending > next, !explains {
             guard !state.versions.contains(pending) else {
@@ -223,7 +227,7 @@ extension StoreChecker {
                 fix: .repair(.put(key, number: last)))
         }
         guard next > last, !explains else { return }
-        for run in VersionRuns(scan.versions["paxos"] ?? []).parts(of: next...UInt64.max) {
+        for run in VersionRuns(scan.versions[StorePrefix.paxos] ?? []).parts(of: next...UInt64.max) {
             checkPaxosBehind(run, next, state)
         }
     }
@@ -232,7 +236,7 @@ extension StoreChecker {
         _ run: ClosedRange<UInt64>, _ next: UInt64, _ state: PaxosState
     ) {
         if run.lowerBound > next || !state.versions.contains(next) {
-            outside("paxos", "", run, "above \(next), the only version that can be pending", .error)
+            outside(StorePrefix.paxos, "", run, "above \(next), the only version that can be pending", .error)
         } else if run.upperBound > next {
             list.add(
                 .error, "paxos/\(run.upperBound)", "versions \(run.text) are above last_committed",

@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
@@ -37,7 +38,9 @@ struct PaxosReplay {
     init(_ versions: [UInt64], unbrokenFrom: UInt64, in reader: any KeyValueReader) throws {
         self.unbrokenFrom = unbrokenFrom
         for version in versions {
-            guard let value = try reader.value(of: StoreKey("paxos", "\(version)")) else { continue }
+            guard let value = try reader.value(of: StoreKey(StorePrefix.paxos, "\(version)")) else {
+                continue
+            }
             guard let transaction = try? StoreTransaction.decode(from: value) else { continue }
             for operation in transaction.operations { apply(operation, version) }
         }
@@ -45,7 +48,7 @@ struct PaxosReplay {
 
     private mutating func apply(_ operation: StoreTransaction.Operation, _ version: UInt64) {
         // Keys with the paxos prefix are also written outside Paxos transactions.
-        guard operation.prefix != "paxos" else { return }
+        guard operation.prefix != StorePrefix.paxos else { return }
         switch operation {
         case .put(let key, let value): set(key, Fingerprint(value), version)
         case .erase(let key): set(key, nil, version)
@@ -72,8 +75,8 @@ struct PaxosReplay {
     }
 
     /// Whether a counter has the value that the last transaction gave it.
-    func confirms(_ prefix: String, _ key: String, _ number: UInt64) -> Bool {
-        outcomes[StoreKey(prefix, key)]?.value?.number == number
+    func confirms(_ key: StoreKey, _ number: UInt64) -> Bool {
+        outcomes[key]?.value?.number == number
     }
 
     /// The effect of one version's transaction on a key.
@@ -87,7 +90,7 @@ struct PaxosReplay {
     static func value(
         of key: StoreKey, after version: UInt64, in reader: any KeyValueReader
     ) throws -> ReplayedValue {
-        guard let bytes = try reader.value(of: StoreKey("paxos", "\(version)")),
+        guard let bytes = try reader.value(of: StoreKey(StorePrefix.paxos, "\(version)")),
             let transaction = try? StoreTransaction.decode(from: bytes)
         else { return .unknown }
         var result = ReplayedValue.unknown

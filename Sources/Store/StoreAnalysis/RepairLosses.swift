@@ -21,7 +21,7 @@ extension StoreRepairer {
 
     private func isLost(_ key: StoreKey, _ replay: PaxosReplay) throws -> Bool {
         // Every check compares counters with the versions that are there.
-        if StoredValues.isCounter(key.key), key.prefix != StoredValues.userPrefix { return false }
+        if StoredValues.isCounter(key.key), key.prefix != StorePrefix.configKeys { return false }
         if let outcome = replay.outcomes[key], outcome.paxosVersion >= replay.unbrokenFrom {
             return try !replay.agrees(key, outcome, in: store)
         }
@@ -30,15 +30,15 @@ extension StoreRepairer {
             return !isThere || mayBeOld(key)
         }
         // A version is written only once, and trimmed versions are not needed.
-        return try !isThere && number >= store.version(key.prefix, "first_committed") ?? 0
+        return try !isThere && number >= store.version(.firstCommitted(key.prefix)) ?? 0
     }
 }
 
 extension PaxosReplay {
     /// Replays the contiguous end of a store's Paxos log.
     init(of store: any KeyValueReader) throws {
-        let versions = VersionRuns(try store.keys(of: "paxos").compactMap { versionNumber($0) })
-        let last = try? store.version("paxos", "last_committed")
+        let versions = VersionRuns(try store.keys(of: StorePrefix.paxos).compactMap { versionNumber($0) })
+        let last = try? store.version(.lastCommitted(StorePrefix.paxos))
         let run = last.flatMap { versions.run(containing: $0) }
         let usable =
             run.map { run in versions.versions.filter { $0 >= run.lowerBound && $0 <= last ?? 0 } } ?? []

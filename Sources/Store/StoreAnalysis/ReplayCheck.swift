@@ -1,3 +1,4 @@
+import CephCommon
 import CephPlacement
 import MonitorStore
 import NIOCore
@@ -43,8 +44,8 @@ extension StoreChecker {
     }
 
     private func versionRange(_ prefix: String) throws -> ClosedRange<UInt64>? {
-        guard let first = try counter(prefix, "first_committed"),
-            let last = try counter(prefix, "last_committed"),
+        guard let first = try counter(.firstCommitted(prefix)),
+            let last = try counter(.lastCommitted(prefix)),
             first <= last
         else { return nil }
         return first...last
@@ -94,8 +95,9 @@ extension StoreChecker {
             number > agreed
         else { return false }
         let fulls = scan.usableFulls(key.prefix)
-        if key.key == "full_latest" { return fulls.contains(number) }
-        guard key.key == "last_committed", let run = scan.usable(key.prefix).run(containing: number),
+        if key.key == StoreKeyName.fullLatest { return fulls.contains(number) }
+        guard key.key == StoreKeyName.lastCommitted,
+            let run = scan.usable(key.prefix).run(containing: number),
             let service = scan.services.first(where: { $0.prefix == key.prefix })
         else { return false }
         return !service.stashesFullMaps || (fulls.newest(upTo: number) ?? 0) >= max(run.lowerBound, 1) - 1
@@ -113,13 +115,15 @@ extension StoreChecker {
         if scan.damaged.contains(key) || mayBeOld(key) { return true }
         if replay.earlier[key]?.contains(PaxosReplay.Fingerprint(stored)) == true { return true }
         // The replayed counter is correct if the version that it names exists.
-        guard ["first_committed", "last_committed", "full_latest"].contains(key.key),
+        guard
+            [StoreKeyName.firstCommitted, StoreKeyName.lastCommitted, StoreKeyName.fullLatest].contains(
+                key.key),
             let number = outcome.value?.number
         else { return false }
         guard scan.services.contains(where: { $0.prefix == key.prefix && $0.keepsVersions }) else {
             return true
         }
-        return key.key == "full_latest"
+        return key.key == StoreKeyName.fullLatest
             ? scan.usableFulls(key.prefix).contains(number) : scan.usable(key.prefix).contains(number)
     }
 
@@ -128,16 +132,20 @@ extension StoreChecker {
         _ key: StoreKey, _ stored: ByteBuffer?, _ outcome: PaxosReplay.Outcome
     ) throws -> Bool {
         // Each monitor updates full_latest locally (OSDMonitor::update_from_paxos).
-        if key.prefix == "osdmap", key.key == "full_latest" { return true }
+        if key.prefix == StorePrefix.osdMap, key.key == StoreKeyName.fullLatest { return true }
         // Monitor::preinit and mkfs write these directly.
-        if key.prefix == "monitor" || key.prefix == "mkfs" || key.prefix == "mon_sync" { return true }
-        guard key.key == "last_committed", let agreed = outcome.value?.number,
+        if key.prefix == StorePrefix.monitor || key.prefix == StorePrefix.mkfs
+            || key.prefix == StorePrefix.sync
+        {
+            return true
+        }
+        guard key.key == StoreKeyName.lastCommitted, let agreed = outcome.value?.number,
             let number = stored.map(PaxosReplay.Fingerprint.init)?.number, number > agreed,
             scan.usable(key.prefix).run(containing: number)?.contains(agreed) == true
-        else { return key.key == "latest" && key.prefix == "monmap" }
+        else { return key.key == "latest" && key.prefix == StorePrefix.monMap }
         // `ceph-mon --inject-monmap` and `ceph-monstore-tool` add versions in this way.
         list.add(
-            key.prefix == "monmap" ? .info : .warning, key,
+            key.prefix == StorePrefix.monMap ? .info : .warning, key,
             "is \(number), but Paxos committed \(agreed): an offline tool added the later versions")
         return true
     }

@@ -1,3 +1,4 @@
+import CephCommon
 import MonitorStore
 
 // Checks of the Paxos services. Each has one value for each version from `first_committed` to
@@ -7,7 +8,7 @@ import MonitorStore
 extension StoreService {
     /// Whether the service stores a value per version. `config` and `health` only count versions, and keep
     /// their state under other keys (ConfigMonitor::encode_pending, HealthMonitor::encode_pending).
-    var keepsVersions: Bool { prefix != "config" && prefix != "health" }
+    var keepsVersions: Bool { prefix != StorePrefix.config && prefix != StorePrefix.health }
 }
 
 /// A service's counters, and its readable versions.
@@ -29,13 +30,13 @@ extension StoreChecker {
     mutating func checkService(_ service: StoreService, _ replay: PaxosReplay?) throws {
         let prefix = service.prefix
         let state = ServiceState(
-            prefix: prefix, first: try counter(prefix, "first_committed"),
-            last: try counter(prefix, "last_committed"), versions: scan.usable(prefix),
+            prefix: prefix, first: try counter(.firstCommitted(prefix)),
+            last: try counter(.lastCommitted(prefix)), versions: scan.usable(prefix),
             fulls: scan.usableFulls(prefix))
         if let first = state.first, let last = state.last, first > last, !service.keepsVersions {
             list.add(
                 .error, "\(prefix)/first_committed", "is \(first), above last_committed \(last)",
-                fix: .repair(.put(StoreKey(prefix, "first_committed"), number: last)))
+                fix: .repair(.put(.firstCommitted(prefix), number: last)))
         }
         guard service.keepsVersions else { return }
         checkLast(state, replay)
@@ -45,7 +46,7 @@ extension StoreChecker {
     }
 
     private mutating func checkLast(_ state: ServiceState, _ replay: PaxosReplay?) {
-        let key = StoreKey(state.prefix, "last_committed")
+        let key = StoreKey.lastCommitted(state.prefix)
         guard let last = state.last else {
             guard let newest = state.versions.last else { return }
             list.add(
@@ -60,7 +61,7 @@ extension StoreChecker {
                 fix: .advice(Self.elsewhere))
             return
         }
-        let isAgreed = replay?.confirms(state.prefix, "last_committed", last) == true
+        let isAgreed = replay?.confirms(.lastCommitted(state.prefix), last) == true
         let isCorrupt = scan.versions[state.prefix]?.contains(last) == true
         list.add(
             .error, key, "is \(last), but the newest readable version is \(newest)",
@@ -70,7 +71,7 @@ extension StoreChecker {
     }
 
     private mutating func checkFirst(_ state: ServiceState) {
-        let key = StoreKey(state.prefix, "first_committed")
+        let key = StoreKey.firstCommitted(state.prefix)
         guard let last = state.last, last > 0, let anchor = state.versions.newest(upTo: last),
             let run = state.versions.run(containing: anchor)
         else { return }
@@ -95,7 +96,7 @@ extension StoreChecker {
 
     /// OSDs request full maps from the first one on, so that one must exist (OSDMonitor::encode_trim_extra).
     private func firstFix(_ key: StoreKey, _ oldest: UInt64, _ state: ServiceState) -> Finding.Fix {
-        guard state.prefix == "osdmap", !state.fulls.contains(oldest) else {
+        guard state.prefix == StorePrefix.osdMap, !state.fulls.contains(oldest) else {
             return .repair(.put(key, number: oldest))
         }
         return .advice("osdmap/full_\(oldest) is unreadable too; " + Self.elsewhere)
@@ -131,7 +132,7 @@ extension StoreChecker {
     /// therefore prove it wrong, and versions after a gap are leftovers.
     private mutating func checkBelow(_ state: ServiceState, _ first: UInt64, _ all: VersionRuns) {
         guard first > 1, let run = state.versions.run(containing: first) else { return }
-        let key = StoreKey(state.prefix, "first_committed")
+        let key = StoreKey.firstCommitted(state.prefix)
         if run.lowerBound < first {
             let sentence = "is \(first), but versions exist from \(run.lowerBound)"
             list.add(.warning, key, sentence, fix: firstFix(key, run.lowerBound, state))
@@ -163,8 +164,8 @@ extension StoreChecker {
         _ infix: String, _ run: ClosedRange<UInt64>, _ state: ServiceState, _ replay: PaxosReplay?
     ) {
         let last = state.last ?? 0
-        if replay?.confirms(state.prefix, "last_committed", last) == true,
-            !mayBeOld(StoreKey("paxos", "last_committed"))
+        if replay?.confirms(.lastCommitted(state.prefix), last) == true,
+            !mayBeOld(.lastCommitted(StorePrefix.paxos))
         {
             return outside(state.prefix, infix, run, "above last_committed \(last)", .error)
         }
@@ -181,24 +182,24 @@ extension StoreChecker {
         let all = VersionRuns(scan.fulls[prefix] ?? [])
         if range.upperBound < .max {
             for run in all.parts(of: range.upperBound + 1...UInt64.max) {
-                stray("full_", run, state, replay)
+                stray(StoreKeyName.fullStem, run, state, replay)
             }
         }
         // logm writes the full map of version N - 1 together with version N, and never trims full_0
         // (LogMonitor::encode_full, PaxosService::trim).
         if range.lowerBound > 2, state.versions.contains(range.lowerBound) {
             for run in all.parts(of: 1...range.lowerBound - 2) {
-                leftover("full_", run, state, range.lowerBound)
+                leftover(StoreKeyName.fullStem, run, state, range.lowerBound)
             }
         }
         try checkFullLatest(state, range)
     }
 
     private mutating func checkFullLatest(_ state: ServiceState, _ range: ClosedRange<UInt64>) throws {
-        let key = StoreKey(state.prefix, "full_latest")
+        let key = StoreKey.fullLatest(state.prefix)
         let newest = state.fulls.newest(upTo: range.upperBound)
         // A service without full maps has no full_latest either. OSD maps are checked separately.
-        guard let latest = try counter(state.prefix, "full_latest") else {
+        guard let latest = try counter(.fullLatest(state.prefix)) else {
             if let newest {
                 list.add(
                     .error, key, "is missing or corrupt, but full maps exist up to \(newest)",
@@ -211,13 +212,15 @@ extension StoreChecker {
             newest.map { .repair(.put(key, number: $0)) } ?? .advice(Self.elsewhere)
         if latest > range.upperBound {
             list.add(.error, key, "is \(latest), above last_committed \(range.upperBound)", fix: fix)
-        } else if !state.fulls.contains(latest), state.prefix != "osdmap" || latest < range.lowerBound {
+        } else if !state.fulls.contains(latest),
+            state.prefix != StorePrefix.osdMap || latest < range.lowerBound
+        {
             list.add(.error, key, "is \(latest), but full_\(latest) is unreadable", fix: fix)
-        } else if state.prefix != "osdmap", let newest, newest > latest {
+        } else if state.prefix != StorePrefix.osdMap, let newest, newest > latest {
             list.add(.warning, key, "is \(latest), but full maps exist up to \(newest)", fix: fix)
         }
         // At startup, a monitor reads the latest full map and every version after it.
-        if latest < range.lowerBound - 1, state.fulls.contains(latest), state.prefix != "osdmap" {
+        if latest < range.lowerBound - 1, state.fulls.contains(latest), state.prefix != StorePrefix.osdMap {
             list.add(
                 .error, key, "is \(latest), but the incrementals only start at \(range.lowerBound)",
                 fix: (newest ?? 0) > latest ? fix : .advice(Self.elsewhere))

@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephPlacement
 
@@ -14,7 +15,9 @@ struct ServiceReferences {
     var findings: [Finding] {
         fsMap.filesystems.values.map(\.mdsMap).filter(\.enabled).flatMap(pools(of:))
             + osdMap.brokenPoolReferences.map {
-                Finding(.warning, "osdmap", $0, fix: .advice("create what is missing, or change the pool"))
+                Finding(
+                    .warning, StorePrefix.osdMap, $0,
+                    fix: .advice("create what is missing, or change the pool"))
             }
             + fencing + sites + gatewayPools + daemonKeys
     }
@@ -27,21 +30,22 @@ struct ServiceReferences {
             let use = "file system '\(map.fsName)' uses pool \(id)"
             guard let pool = osdMap.pools[id] else {
                 return Finding(
-                    .error, "mdsmap", "\(use), which does not exist, so `ceph fs ls` aborts ceph-mon",
+                    .error, StorePrefix.mdsMap,
+                    "\(use), which does not exist, so `ceph fs ls` aborts ceph-mon",
                     fix: Self.rebuild)
             }
             guard pool.applicationMetadata["cephfs"]?[role] != map.fsName else { return nil }
             // The pools of old file systems have never had the tag.
             return Finding(
-                .info, "mdsmap",
+                .info, StorePrefix.mdsMap,
                 "\(use), which lacks the tag cephfs \(role)=\(map.fsName) that capabilities may require")
         }
     }
 
     /// After a failover, the new daemon waits for the osdmap that fences the old one. That map may be the next to be committed.
     private var fencing: [Finding] {
-        ([("mgr", mgrMap.lastFailureOSDEpoch)]
-            + fsMap.filesystems.values.map { ("mdsmap", $0.mdsMap.lastFailureOSDEpoch) })
+        ([(StorePrefix.mgr, mgrMap.lastFailureOSDEpoch)]
+            + fsMap.filesystems.values.map { (StorePrefix.mdsMap, $0.mdsMap.lastFailureOSDEpoch) })
             .filter { Int($1) > Int(osdMap.epoch) + 1 }
             .map {
                 Finding(
@@ -54,7 +58,9 @@ struct ServiceReferences {
         guard monMap.stretchModeEnabled else { return [] }
         guard osdMap.stretchModeEnabled, monMap.contains(monMap.tiebreakerMonitor) else {
             let fault = osdMap.stretchModeEnabled ? "its tiebreaker is not a member" : "the osdmap is not"
-            return [Finding(.error, "monmap", "is in stretch mode, but \(fault)", fix: Self.rebuild)]
+            return [
+                Finding(.error, StorePrefix.monMap, "is in stretch mode, but \(fault)", fix: Self.rebuild)
+            ]
         }
         let type = osdMap.crush.typeNames[osdMap.stretchModeBucket] ?? "site"
         return monMap.monitors.filter { name, info in
@@ -62,7 +68,8 @@ struct ServiceReferences {
                 && info.crushLocation[type].flatMap { osdMap.crush.item(named: $0) } == nil
         }.keys.map {
             Finding(
-                .warning, "monmap", "mon.\($0) is in no \(type) of the CRUSH map, so it serves no OSD",
+                .warning, StorePrefix.monMap,
+                "mon.\($0) is in no \(type) of the CRUSH map, so it serves no OSD",
                 fix: .advice("ceph mon set_location NAME \(type)=SITE"))
         }
     }
@@ -71,7 +78,7 @@ struct ServiceReferences {
         gateways.groups.filter { !$0.value.gateways.isEmpty && osdMap.pool(named: $0.key.first) == nil }.keys
             .map {
                 Finding(
-                    .warning, "nvmeofgw", "gateways use pool '\($0.first)', which does not exist",
+                    .warning, StorePrefix.gateways, "gateways use pool '\($0.first)', which does not exist",
                     fix: .advice("remove them with `ceph nvme-gw delete`"))
             }
     }
@@ -86,7 +93,7 @@ struct ServiceReferences {
         // Without cephx, no daemon needs a key.
         return [
             Finding(
-                missing.count == running.count ? .info : .warning, "auth",
+                missing.count == running.count ? .info : .warning, StorePrefix.auth,
                 "\(first) is running without a key\(andOthers(missing.count))",
                 fix: .advice("ceph auth add NAME -i KEYRING CAPABILITIES"))
         ]
@@ -97,12 +104,13 @@ extension StoreChecker {
     mutating func checkReferences() {
         let state = ClusterState(reader)
         do {
-            guard let monMap: MonMap = try state.newest("monmap"), case let osdMap = try state.osdMap,
+            guard let monMap: MonMap = try state.newest(StorePrefix.monMap),
+                case let osdMap = try state.osdMap,
                 osdMap.epoch > 0
             else { return }
             let references = try ServiceReferences(
                 monMap: monMap, osdMap: osdMap, fsMap: state.fsMap, mgrMap: state.mgrMap,
-                gateways: state.newest("nvmeofgw") ?? NVMeofMap(), keys: state.keys)
+                gateways: state.newest(StorePrefix.gateways) ?? NVMeofMap(), keys: state.keys)
             for finding in references.findings { list.add(finding) }
         } catch {
             list.add(.info, "references", "the references between services were not checked: \(error)")

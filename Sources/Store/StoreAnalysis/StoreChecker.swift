@@ -102,32 +102,32 @@ package struct StoreChecker {
     }
 
     /// Returns a counter, or nil if it is missing or corrupt. The scan has already reported corrupt values.
-    func counter(_ prefix: String, _ key: String) throws -> UInt64? {
-        guard let value = try reader.value(of: StoreKey(prefix, key)) else { return nil }
+    func counter(_ key: StoreKey) throws -> UInt64? {
+        guard let value = try reader.value(of: key) else { return nil }
         return try? StoredNumber.decode(from: value).number
     }
 
     /// Returns a decoded value, or nil if it is missing or corrupt.
-    func value<T: CephRecord>(_ prefix: String, _ key: String, as type: T.Type) throws -> T? {
-        guard !scan.damaged.contains(StoreKey(prefix, key)),
-            let value = try reader.value(of: StoreKey(prefix, key))
+    func value<T: CephRecord>(_ key: StoreKey, as type: T.Type) throws -> T? {
+        guard !scan.damaged.contains(key),
+            let value = try reader.value(of: key)
         else { return nil }
         return try? type.decode(from: value)
     }
 
     /// The number of monitors in the newest readable map.
     func monitorCount() throws -> Int? {
-        guard let newest = scan.usable("monmap").last else { return nil }
-        return try value("monmap", "\(newest)", as: MonMap.self)?.monitors.count
+        guard let newest = scan.usable(StorePrefix.monMap).last else { return nil }
+        return try value(StoreKey(StorePrefix.monMap, "\(newest)"), as: MonMap.self)?.monitors.count
     }
 }
 
 extension KeyValueReader {
     /// Returns `min_mon_release` of the newest monmap, or `unknown` if that map is unreadable.
     package func minMonRelease() throws -> CephRelease {
-        guard let counter = try value(of: StoreKey("monmap", "last_committed")),
+        guard let counter = try value(of: .lastCommitted(StorePrefix.monMap)),
             let last = try? StoredNumber.decode(from: counter).number,
-            let map = try value(of: StoreKey("monmap", "\(last)"))
+            let map = try value(of: StoreKey(StorePrefix.monMap, "\(last)"))
         else { return .unknown }
         return (try? MonMap.decode(from: map).minMonRelease) ?? .unknown
     }

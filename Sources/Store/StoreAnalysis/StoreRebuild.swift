@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephPlacement
 import MonitorStore
@@ -24,8 +25,8 @@ package struct StoreRebuild: Sendable {
 
     /// Applies the changes one at a time, because each depends on the previous ones.
     package func apply(to store: some KeyValueReader, with apply: (StoreTransaction) throws -> Void) throws {
-        guard let epoch = try store.version("osdmap", "last_committed"),
-            let value = try store.value(of: StoreKey("osdmap", "full_\(epoch)"))
+        guard let epoch = try store.version(.lastCommitted(StorePrefix.osdMap)),
+            let value = try store.value(of: .full(StorePrefix.osdMap, epoch))
         else {
             throw Failure(
                 description: "cannot rebuild the store: it has no OSD maps; collect them first with "
@@ -43,12 +44,12 @@ package struct StoreRebuild: Sendable {
     /// The keyring as one version of the auth service.
     private func auth(_ keyring: KeyRing, in store: some KeyValueReader) throws -> StoreTransaction {
         let changes = keyring.keys.map { AuthMonitorIncremental(.add($0.key, $0.value), level: .pacific) }
-        let version = (try store.version("auth", "last_committed") ?? 0) + 1
+        let version = (try store.version(.lastCommitted(StorePrefix.auth)) ?? 0) + 1
         var transaction = StoreTransaction()
-        transaction.put("auth", version, CephEncoder.encode(AuthVersion(changes)))
-        transaction.put("auth", "last_committed", version: version)
-        if try store.version("auth", "first_committed") == nil {
-            transaction.put("auth", "first_committed", version: version)
+        transaction.put(StorePrefix.auth, version, CephEncoder.encode(AuthVersion(changes)))
+        transaction.put(.lastCommitted(StorePrefix.auth), version: version)
+        if try store.version(.firstCommitted(StorePrefix.auth)) == nil {
+            transaction.put(.firstCommitted(StorePrefix.auth), version: version)
         }
         return transaction
     }
@@ -56,8 +57,8 @@ package struct StoreRebuild: Sendable {
     /// The keys that `ceph-mon --mkfs` writes for the first start.
     private func bootstrap() -> StoreTransaction {
         var transaction = StoreTransaction()
-        transaction.put("mkfs", "monmap", monMap.encoded())
-        transaction.put("monitor", "magic", StoredText.monitorMagic.encoded())
+        transaction.put(.initialMonMap, monMap.encoded())
+        transaction.put(.magic, StoredText.monitorMagic.encoded())
         return transaction
     }
 
@@ -67,7 +68,7 @@ package struct StoreRebuild: Sendable {
         creating.lastScanEpoch = map.epoch
         for (pool, _) in map.pools { creating.createdPools.insert(pool) }
         var transaction = StoreTransaction()
-        transaction.put("osd_pg_creating", "creating", creating.encoded())
+        transaction.put(StorePrefix.creatingPGs, "creating", creating.encoded())
         return transaction
     }
 
@@ -78,8 +79,8 @@ package struct StoreRebuild: Sendable {
         map.epoch = 1
         map.modules = ["iostat", "nfs", "restful"]
         var transaction = StoreTransaction()
-        transaction.put("mgr", 1, map.encoded())
-        transaction.put("mgr", "last_committed", version: 1)
+        transaction.put(StorePrefix.mgr, 1, map.encoded())
+        transaction.put(.lastCommitted(StorePrefix.mgr), version: 1)
         return transaction
     }
 
@@ -89,9 +90,9 @@ package struct StoreRebuild: Sendable {
 
     private func emptyPaxos() -> StoreTransaction {
         var transaction = StoreTransaction()
-        transaction.put("paxos", "first_committed", version: Self.paxosVersion)
-        transaction.put("paxos", Self.paxosVersion, StoreTransaction().encoded())
-        transaction.put("paxos", "last_committed", version: Self.paxosVersion)
+        transaction.put(.firstCommitted(StorePrefix.paxos), version: Self.paxosVersion)
+        transaction.put(StorePrefix.paxos, Self.paxosVersion, StoreTransaction().encoded())
+        transaction.put(.lastCommitted(StorePrefix.paxos), version: Self.paxosVersion)
         return transaction
     }
 
@@ -99,16 +100,16 @@ package struct StoreRebuild: Sendable {
     /// locally, but replicates the state.
     private func proposal(from store: some KeyValueReader) throws -> StoreTransaction {
         var content = StoreTransaction()
-        for service in ["auth", "osdmap", "mgr"] {
+        for service in [StorePrefix.auth, StorePrefix.osdMap, StorePrefix.mgr] {
             try store.forEach(prefix: service) { _, key, value in
                 content.put(service, String(cephBytes: key), ByteBuffer(bytes: value))
                 return true
             }
         }
         var transaction = StoreTransaction()
-        transaction.put("paxos", Self.paxosVersion + 1, content.encoded())
-        transaction.put("paxos", "pending_v", version: Self.paxosVersion + 1)
-        transaction.put("paxos", "pending_pn", version: 400)
+        transaction.put(StorePrefix.paxos, Self.paxosVersion + 1, content.encoded())
+        transaction.put(.pendingVersion, version: Self.paxosVersion + 1)
+        transaction.put(.pendingPN, version: 400)
         return transaction
     }
 }

@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import MonitorStore
 import NIOCore
 
@@ -74,26 +75,26 @@ package struct StoreRepairer {
     private mutating func transaction(for remedy: Remedy) throws -> StoreTransaction? {
         var transaction = StoreTransaction()
         switch remedy {
-        case .put(let key, let number): transaction.put(key.prefix, key.key, version: number)
-        case .putMagic: transaction.put("monitor", "magic", StoredText.monitorMagic.encoded())
+        case .put(let key, let number): transaction.put(key, version: number)
+        case .putMagic: transaction.put(.magic, StoredText.monitorMagic.encoded())
         case .eraseVersions: return nil
         case .replay(let key, let version):
             switch try PaxosReplay.value(of: key, after: version, in: store) {
-            case .put(let value): transaction.put(key.prefix, key.key, value)
-            case .erased: transaction.erase(key.prefix, key.key)
+            case .put(let value): transaction.put(key, value)
+            case .erased: transaction.erase(key)
             case .unknown: return nil
             }
             replayed.insert(key)
         case .restartLog(let version):
-            for key in try store.keys(of: "paxos") {
-                if let old = versionNumber(key), old < version { transaction.erase("paxos", key) }
+            for key in try store.keys(of: StorePrefix.paxos) {
+                if let old = versionNumber(key), old < version { transaction.erase(StorePrefix.paxos, key) }
             }
-            transaction.put("paxos", "\(version)", StoreTransaction().encoded())
-            transaction.put("paxos", "first_committed", version: version)
+            transaction.put(StorePrefix.paxos, "\(version)", StoreTransaction().encoded())
+            transaction.put(.firstCommitted(StorePrefix.paxos), version: version)
         case .restartOSDMaps(let epoch): return try ManifestRepair.transaction(start: epoch, in: store)
         case .rebuildFullMap(let epoch):
             guard let bytes = try OSDMapRebuild.bytes(of: epoch, in: store) else { return nil }
-            transaction.put("osdmap", "full_\(epoch)", bytes)
+            transaction.put(.full(StorePrefix.osdMap, epoch), bytes)
         }
         return transaction
     }

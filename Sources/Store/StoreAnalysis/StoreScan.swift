@@ -26,7 +26,7 @@ struct StoreScan {
 
     /// Services with keys in the store, including `pgmap` (before luminous).
     var services: [StoreService] {
-        (StoreService.all + [StoreService(prefix: "pgmap", stashesFullMaps: false)])
+        (StoreService.all + [StoreService(prefix: StorePrefix.pgMap, stashesFullMaps: false)])
             .filter { prefixes[$0.prefix] != nil }
     }
 
@@ -36,19 +36,22 @@ struct StoreScan {
     }
 
     func usableFulls(_ prefix: String) -> VersionRuns {
-        VersionRuns((fulls[prefix] ?? []).filter { !damaged.contains(StoreKey(prefix, "full_\($0)")) })
+        VersionRuns((fulls[prefix] ?? []).filter { !damaged.contains(.full(prefix, $0)) })
     }
 
     /// Keys of services that are checked separately.
-    static let untyped: Set<StoreKey> = [StoreKey("osdmap", "osdmap_manifest")]
+    static let untyped: Set<StoreKey> = [StoreKey(StorePrefix.osdMap, "osdmap_manifest")]
 
-    static let versionedPrefixes = Set(StoreService.all.map(\.prefix) + ["pgmap", "paxos"])
+    static let versionedPrefixes = Set(
+        StoreService.all.map(\.prefix) + [StorePrefix.pgMap, StorePrefix.paxos])
 
     /// Prefixes of releases up to 20, without those of the services.
     static let otherPrefixes: Set<String> = [
-        "paxos", "monitor", "mkfs", "mon_sync", "monitor_store", "mon_config_key", "mds_metadata",
-        "mds_health", "osd_metadata", "mgr_metadata", "mgr_command_descs", "osd_pg_creating", "osd_snap",
-        "pgmap_meta", "pgmap_pg", "pgmap_osd", "device",
+        StorePrefix.paxos, StorePrefix.monitor, StorePrefix.mkfs, StorePrefix.sync, StorePrefix.monitorStore,
+        StorePrefix.configKeys, StorePrefix.mdsMetadata,
+        StorePrefix.mdsHealth, StorePrefix.osdMetadata, StorePrefix.mgrMetadata, StorePrefix.mgrCommands,
+        StorePrefix.creatingPGs, StorePrefix.snapshots,
+        StorePrefix.pgMapMeta, StorePrefix.pgStats, StorePrefix.osdStats, "device",
     ]
 }
 
@@ -86,7 +89,9 @@ extension StoreChecker {
 
     private mutating func checkValue(_ key: StoreKey, _ value: ByteBuffer) throws {
         guard let type = Self.type(of: key) else {
-            guard StoreService.all.contains(where: { $0.prefix == key.prefix }) || key.prefix == "paxos",
+            guard
+                StoreService.all.contains(where: { $0.prefix == key.prefix })
+                    || key.prefix == StorePrefix.paxos,
                 !StoreScan.untyped.contains(key)
             else { return }
             let first = scan.unknownKeys[key.prefix]?.first ?? key.description
@@ -117,7 +122,7 @@ extension StoreChecker {
         + "this store has no other copy of the data"
 
     static func type(of key: StoreKey) -> (any CephRecord.Type)? {
-        if key.prefix == "paxos", versionNumber(key.key) != nil { return StoreTransaction.self }
+        if key.prefix == StorePrefix.paxos, versionNumber(key.key) != nil { return StoreTransaction.self }
         return StoredValues.type(prefix: key.prefix, key: key.key)
     }
 

@@ -1,3 +1,4 @@
+import CephCommon
 import MonitorStore
 
 /// A Paxos service that keeps its versions in the store.
@@ -10,16 +11,16 @@ package struct StoreService: Sendable, Hashable {
     /// All services, in the order in which a monitor refreshes them (src/mon/mon_types.h, `PAXOS_*`).
     /// `nvmeofgw` was added in 20.2, and in some vendors' builds of 19.2.
     package static let all: [StoreService] = [
-        StoreService(prefix: "mdsmap", stashesFullMaps: false),
-        StoreService(prefix: "osdmap", stashesFullMaps: true),
-        StoreService(prefix: "logm", stashesFullMaps: true),
-        StoreService(prefix: "monmap", stashesFullMaps: false),
-        StoreService(prefix: "auth", stashesFullMaps: true),
-        StoreService(prefix: "mgr", stashesFullMaps: false),
-        StoreService(prefix: "mgrstat", stashesFullMaps: false),
-        StoreService(prefix: "health", stashesFullMaps: false),
-        StoreService(prefix: "config", stashesFullMaps: false),
-        StoreService(prefix: "kv", stashesFullMaps: false),
-        StoreService(prefix: "nvmeofgw", stashesFullMaps: false),
+        StoreService(prefix: StorePrefix.mdsMap, stashesFullMaps: false),
+        StoreService(prefix: StorePrefix.osdMap, stashesFullMaps: true),
+        StoreService(prefix: StorePrefix.log, stashesFullMaps: true),
+        StoreService(prefix: StorePrefix.monMap, stashesFullMaps: false),
+        StoreService(prefix: StorePrefix.auth, stashesFullMaps: true),
+        StoreService(prefix: StorePrefix.mgr, stashesFullMaps: false),
+        StoreService(prefix: StorePrefix.mgrStat, stashesFullMaps: false),
+        StoreService(prefix: StorePrefix.health, stashesFullMaps: false),
+        StoreService(prefix: StorePrefix.config, stashesFullMaps: false),
+        StoreService(prefix: StorePrefix.keyValues, stashesFullMaps: false),
+        StoreService(prefix: StorePrefix.gateways, stashesFullMaps: false),
     ]
 }

@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import MonitorStore
 
@@ -9,17 +10,19 @@ extension StoreChecker {
     /// `logm` keeps a summary for every version (LogMonitor::should_stash_full).
     mutating func checkLogSummaries() throws {
         var before: LogSummary?
-        for version in scan.usableFulls("logm").versions {
-            guard let stored = try value("logm", "full_\(version)", as: LogSummary.self) else { continue }
+        for version in scan.usableFulls(StorePrefix.log).versions {
+            guard let stored = try value(.full(StorePrefix.log, version), as: LogSummary.self) else {
+                continue
+            }
             defer { before = stored }
             guard var made = before, made.version &+ 1 == version, stored.channelBounds.isEmpty,
-                let change = try value("logm", "\(version)", as: LogVersion.self)
+                let change = try value(StoreKey(StorePrefix.log, "\(version)"), as: LogVersion.self)
             else { continue }
             // The number of lines is an option (mon_log_max_summary).
             made.apply(change, keeping: stored.tailByChannel.values.map(\.count).max() ?? 0)
             // Different bytes may still be another encoding of the same contents.
             let bytes = made.encoded()
-            if try reader.value(of: StoreKey("logm", "full_\(version)")) != bytes, bytes != stored.encoded() {
+            if try reader.value(of: .full(StorePrefix.log, version)) != bytes, bytes != stored.encoded() {
                 list.add(
                     .warning, "logm/full_\(version)",
                     "does not match the previous summary with logm/\(version) applied",
@@ -32,10 +35,10 @@ extension StoreChecker {
     /// (AuthMonitor::update_from_paxos).
     mutating func checkAuth() throws {
         var table: (version: UInt64, full: AuthFull)?
-        let fulls = scan.usableFulls("auth")
-        for version in Set(scan.usable("auth").versions).union(fulls.versions).sorted() {
-            let stored = try value("auth", "full_\(version)", as: AuthFull.self)
-            let change = try value("auth", "\(version)", as: AuthVersion.self)
+        let fulls = scan.usableFulls(StorePrefix.auth)
+        for version in Set(scan.usable(StorePrefix.auth).versions).union(fulls.versions).sorted() {
+            let stored = try value(.full(StorePrefix.auth, version), as: AuthFull.self)
+            let change = try value(StoreKey(StorePrefix.auth, "\(version)"), as: AuthVersion.self)
             guard let before = table, before.version &+ 1 == version, let change else {
                 table = stored.map { (version, $0) }
                 continue

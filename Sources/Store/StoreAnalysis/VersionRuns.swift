@@ -73,10 +73,10 @@ func versionNumber(_ key: some StringProtocol) -> UInt64? {
 
 /// The number of a version or of a full map, by its key; nil for other keys.
 func versionNumber(of key: StoreKey) -> UInt64? {
-    key.prefix == StoredValues.userPrefix ? nil : versionNumber(key.key) ?? fullNumber(key.key)
+    key.prefix == StorePrefix.configKeys ? nil : versionNumber(key.key) ?? fullNumber(key.key)
 }
 
 /// The number of a `full_N` key.
 func fullNumber(_ key: String) -> UInt64? {
-    key.hasPrefix("full_") ? versionNumber(key.dropFirst(5)) : nil
+    key.hasPrefix(StoreKeyName.fullStem) ? versionNumber(key.dropFirst(StoreKeyName.fullStem.count)) : nil
 }

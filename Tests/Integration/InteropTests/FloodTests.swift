@@ -6,7 +6,7 @@ import Testing
 
 /// Runs all floods at once. `FLOOD_SECONDS=30` makes the run long and adds a check that needs an idle
 /// machine: a normal client's latency may at most double.
-@Suite(.tier(.all), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct FloodTests {
     /// The memory allowed for unread replies (256 MiB), for input from unauthenticated peers, and for the
     /// monitor itself.

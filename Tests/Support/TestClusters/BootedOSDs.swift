@@ -4,7 +4,6 @@ import CephMessages
 import CephPlacement
 import Consensus
 import MonitorServices
-import MonitorStepping
 import Testing
 
 /// A new cluster with OSDs that have booted, each on a host of its own.

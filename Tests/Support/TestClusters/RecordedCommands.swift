@@ -4,7 +4,6 @@ import CephEncoding
 import CephMessages
 import Foundation
 import MonitorServices
-import MonitorStepping
 import MonitorStore
 import NIOCore
 import TestSupport

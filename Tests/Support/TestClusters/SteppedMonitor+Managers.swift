@@ -4,7 +4,6 @@ import CephEncoding
 import CephMessages
 import Consensus
 import MonitorServices
-import MonitorStepping
 import Testing
 
 extension SteppedMonitor {

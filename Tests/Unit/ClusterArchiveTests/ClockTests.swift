@@ -13,7 +13,7 @@ import Testing
     private func stamped(_ seconds: UInt32) -> StoreTransaction {
         var commit = StoreTransaction()
         commit.put(
-            StoredValues.userPrefix, "config-history/1/",
+            StorePrefix.configKeys, "config-history/1/",
             CephEncoder.encode(UTime(seconds: Self.start + seconds)))
         return commit
     }

@@ -5,9 +5,9 @@ import ClusterArchive
 import ClusterWatch
 import Monitor
 import MonitorHarness
-import MonitorStepping
 import MonitorStore
 import NIOCore
+import TestClusters
 import TestSupport
 
 /// An in-memory cluster with a manual clock, and its archive.

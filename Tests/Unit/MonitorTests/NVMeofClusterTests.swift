@@ -3,7 +3,7 @@ import CephCommon
 import CephEncoding
 import CephMessages
 import MonitorHarness
-import MonitorStepping
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// A short run of `monfuzz repairs`.
-@Suite(.tier(.all)) struct RepairTests {
+@Suite(.tier(.slow)) struct RepairTests {
     @Test(arguments: 0..<3)
     func `Repairing a corrupt store keeps intact values, and reports lost ones`(part: Int) throws {
         let directory = try TemporaryDirectory()

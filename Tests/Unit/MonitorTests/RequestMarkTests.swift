@@ -84,7 +84,7 @@ import Testing
 
     @Test func `a proposal that changes nothing keeps no marks for the next one`() throws {
         final class Idle: ServiceState, PaxosService {
-            static var commands: [Command] { [] }
+            static var commands: [Command<Idle>] { [] }
             func updateFromPaxos() {}
             func forgetState() {}
             func createInitial() {}

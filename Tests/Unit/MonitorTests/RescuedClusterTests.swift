@@ -1,10 +1,10 @@
 import CephCluster
 import CephEncoding
 import MonitorHarness
-import MonitorStepping
 import MonitorStore
 import NIOCore
 import StoreAnalysis
+import TestClusters
 import TestSupport
 import Testing
 

@@ -3,9 +3,9 @@ import CephCommon
 import CephEncoding
 import CephMessages
 import MonitorHarness
-import MonitorStepping
 import MonitorStore
 import NIOCore
+import TestClusters
 import TestSupport
 import Testing
 

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
@@ -8,10 +9,10 @@ import Consensus
 import Monitor
 import MonitorHarness
 import MonitorServices
-import MonitorStepping
 import MonitorStore
 import NIOCore
 import SeededRandom
+import TestClusters
 
 /// `mapbench archive`: generates the archive of a busy cluster, to measure its size and query times.
 struct ArchiveYear: ParsableCommand {
@@ -93,7 +94,7 @@ private struct Year {
 
     /// Trims old osdmaps. In a real cluster, the OSDs' beacons allow this.
     func trimOldMaps() throws {
-        let newest = try environment.memory.version("osdmap", "last_committed") ?? 1
+        let newest = try environment.memory.version(.lastCommitted(StorePrefix.osdMap)) ?? 1
         _ = try monitor.ask(
             json:
                 #"{"prefix":"config set","who":"mon","name":"mon_osd_force_trim_to","value":"\#(newest - 1)"}"#
@@ -116,7 +117,7 @@ private struct Year {
             return true
         }
         try copy.append(part)
-        let version = try environment.memory.version("paxos", "last_committed") ?? 0
+        let version = try environment.memory.version(.lastCommitted(StorePrefix.paxos)) ?? 0
         try writer.finish(copy, version: version, time: environment.now)
     }
 
@@ -181,11 +182,13 @@ private struct Year {
         environment.applied = []
         environment.lines = []
         environment.sent = []
-        let last = try environment.memory.version("paxos", "last_committed") ?? 0
+        let last = try environment.memory.version(.lastCommitted(StorePrefix.paxos)) ?? 0
         guard let known = writer.last?.version, known < last else { return }
         var commits: [(version: UInt64, time: UTime, transaction: StoreTransaction)] = []
         for version in (known + 1)...last {
-            guard let value = environment.memory.value(of: StoreKey("paxos", "\(version)")) else { continue }
+            guard let value = environment.memory.value(of: StoreKey(StorePrefix.paxos, "\(version)")) else {
+                continue
+            }
             commits.append((version, environment.now, try ArchivedCommit.transaction(version, value)))
         }
         try writer.append(commits)

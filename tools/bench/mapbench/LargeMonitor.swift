@@ -1,10 +1,11 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephPlacement
 import Monitor
 import MonitorHarness
-import MonitorStepping
 import MonitorStore
+import TestClusters
 
 /// Starts a single monitor without a disk or a network.
 enum LargeMonitor {
@@ -25,12 +26,13 @@ enum LargeMonitor {
         creating.createdPools = CephSet(map.pools.keys)
         let epoch = UInt64(map.epoch)
         var transaction = StoreTransaction()
-        for name in ["first_committed", "last_committed", "full_latest"] {
-            transaction.put("osdmap", name, version: epoch)
+        for name in [StoreKeyName.firstCommitted, StoreKeyName.lastCommitted, StoreKeyName.fullLatest] {
+            transaction.put(StorePrefix.osdMap, name, version: epoch)
         }
-        transaction.put("osdmap", "full_\(epoch)", bytes)
-        transaction.put("osdmap", epoch, change.encodedWithCRC(features: map.encodingFeatures).bytes)
-        transaction.put("osd_pg_creating", "creating", CephEncoder.encode(creating, features: .all))
+        transaction.put(.full(StorePrefix.osdMap, epoch), bytes)
+        transaction.put(
+            StorePrefix.osdMap, epoch, change.encodedWithCRC(features: map.encodingFeatures).bytes)
+        transaction.put(StorePrefix.creatingPGs, "creating", CephEncoder.encode(creating, features: .all))
         try environment.memory.apply(transaction)
         return (try SteppedEnvironment.start(environment, options: options), environment)
     }

@@ -3,6 +3,7 @@ import CephEncoding
 import CephPlacement
 import Monitor
 import NIOCore
+import TestClusters
 
 /// One command of the sweep.
 struct SweepCall {
@@ -130,8 +131,4 @@ struct SweepCalls {
         default: [[:]]
         }
     }
-}
-
-extension CommandValue: ExpressibleByStringLiteral {
-    package init(stringLiteral value: String) { self = .string(value) }
 }

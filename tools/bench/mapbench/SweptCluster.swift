@@ -1,14 +1,15 @@
 import CephCluster
 import CephCommands
+import CephCommon
 import CephEncoding
 import CephPlacement
 import Consensus
 import Monitor
 import MonitorHarness
 import MonitorServices
-import MonitorStepping
 import MonitorStore
 import NIOCore
+import TestClusters
 
 /// A large cluster with keys, metadata, options and a weight set for its OSDs. Each command runs on that same state.
 final class SweptCluster {
@@ -39,7 +40,7 @@ final class SweptCluster {
         for osd in 0..<osds {
             var fields = CephMap((10..<75).map { ("property_\($0)", "value \($0) of osd.\(osd)") })
             fields["hostname"] = "host\(osd / LargeCrush.osdsOfAHost)"
-            metadata.put("osd_metadata", "\(osd)", CephEncoder.encode(fields))
+            metadata.put(StorePrefix.osdMetadata, "\(osd)", CephEncoder.encode(fields))
         }
         try environment.memory.apply(metadata)
         store = environment.memory

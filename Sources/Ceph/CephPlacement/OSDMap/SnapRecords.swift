@@ -20,7 +20,7 @@ public enum SnapKey: Hashable, Sendable {
     case removedSnap(pool: Int64, last: UInt64)
     case removedEpoch(pool: Int64, epoch: UInt32)
 
-    public static let prefix = "osd_snap"
+    public static let prefix = StorePrefix.snapshots
 
     /// Parses the format of ``description``.
     public init?(_ key: some StringProtocol) {

@@ -1,7 +1,4 @@
-import CLZ4
-import CSnappy
-import CZlib
-import CZstandard
+import CCompression
 import NIOCore
 
 /// A compression method for frames. Each segment is compressed separately, as Ceph's compressors do
@@ -114,7 +111,8 @@ extension FrameCompression {
         stream.avail_in = UInt32(input.count)
         stream.next_out = output.bindMemory(to: UInt8.self).baseAddress
         stream.avail_out = UInt32(output.count)
-        return CZlib.deflate(&stream, Z_FINISH) == Z_STREAM_END ? output.count - Int(stream.avail_out) : nil
+        return CCompression.deflate(&stream, Z_FINISH) == Z_STREAM_END
+            ? output.count - Int(stream.avail_out) : nil
     }
 }
 
@@ -228,7 +226,7 @@ extension FrameCompression {
                     stream.next_out = room.bindMemory(to: UInt8.self).baseAddress
                     stream.avail_out = UInt32(clamping: room.count)
                     let offered = Int(stream.avail_out)
-                    status = CZlib.inflate(&stream, Z_NO_FLUSH)
+                    status = CCompression.inflate(&stream, Z_NO_FLUSH)
                     return offered - Int(stream.avail_out)
                 }
             }

@@ -2,7 +2,6 @@ import MonitorStore
 
 /// The election epoch in the store. Each sync delays an election, so only the epochs that a message depends on are synced.
 final class DurableEpoch: MemberComponent {
-    private static let key = "election_epoch"
 
     unowned let member: QuorumMember
     /// The last epoch that is known to be durable.
@@ -12,7 +11,7 @@ final class DurableEpoch: MemberComponent {
     init(member: QuorumMember) { self.member = member }
 
     func load() throws {
-        value = UInt32(truncatingIfNeeded: try environment.store.version(MonitorKeys.prefix, Self.key) ?? 0)
+        value = UInt32(truncatingIfNeeded: try environment.store.version(.electionEpoch) ?? 0)
         submitted = value
     }
 
@@ -21,7 +20,7 @@ final class DurableEpoch: MemberComponent {
         guard epoch != submitted else { return }
         submitted = epoch
         var transaction = StoreTransaction()
-        transaction.put(MonitorKeys.prefix, Self.key, version: UInt64(epoch))
+        transaction.put(.electionEpoch, version: UInt64(epoch))
         // A restart derives an even epoch from the odd one before it.
         member.writeOutsidePaxos(transaction, sync: epoch % 2 == 1 || value != epoch &- 1) { [self] in
             value = max(value, epoch)

@@ -16,18 +16,17 @@ struct PeerPinger {
 
 /// Pings between monitors. The replies, or their absence, produce the connectivity scores.
 extension Elector {
-    private static let scoresKey = "connectivity_scores"
 
     func loadTracker() throws {
         tracker = ConnectionTracker(
             rank: Int32(clamping: member.rank), halfLife: member.tunables.electorScoreHalfLife)
         defer { tracker.persistInterval = member.tunables.electorScorePersistInterval }
         guard
-            let value = try environment.store.value(of: StoreKey(MonitorKeys.prefix, Self.scoresKey)),
+            let value = try environment.store.value(of: .connectivityScores),
             value.readableBytes > 0
         else { return }
         let stored = try CephDecoder.decode(
-            ConnectionTracker.self, from: value, named: "\(MonitorKeys.prefix)/\(Self.scoresKey)")
+            ConnectionTracker.self, from: value, named: "\(StoreKey.connectivityScores)")
         if stored.isClean(rank: Int32(clamping: member.rank), monitorCount: member.monmap.count) {
             tracker = stored
         }
@@ -48,7 +47,7 @@ extension Elector {
 
     private func storeTracker() {
         var transaction = StoreTransaction()
-        transaction.put(MonitorKeys.prefix, Self.scoresKey, CephEncoder.encode(tracker))
+        transaction.put(.connectivityScores, CephEncoder.encode(tracker))
         member.writeOutsidePaxos(transaction, sync: false)
     }
 

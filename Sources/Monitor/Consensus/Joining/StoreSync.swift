@@ -50,12 +50,15 @@ final class StoreSync: MemberComponent {
     /// The prefixes that a copy replaces (`get_sync_targets_names`). Ceph leaves `monitor_store` out, because
     /// each of its new leaders commits it again.
     static let prefixes = [
-        "paxos", "mdsmap", "mds_metadata", "mds_health", "osdmap", "osd_metadata", "osd_pg_creating",
-        "osd_snap", "logm", "monmap", "mon_config_key", "auth", "mgr", "mgr_metadata",
-        "mgr_command_descs", "mgrstat", "health", "config", "config-history", "kv", "config-key", "pgmap",
-        "pgmap_meta", "pgmap_pg", "pgmap_osd", "monitor_store",
+        StorePrefix.paxos, StorePrefix.mdsMap, StorePrefix.mdsMetadata, StorePrefix.mdsHealth,
+        StorePrefix.osdMap, StorePrefix.osdMetadata, StorePrefix.creatingPGs,
+        StorePrefix.snapshots, StorePrefix.log, StorePrefix.monMap, StorePrefix.configKeys, StorePrefix.auth,
+        StorePrefix.mgr, StorePrefix.mgrMetadata,
+        StorePrefix.mgrCommands, StorePrefix.mgrStat, StorePrefix.health, StorePrefix.config,
+        "config-history", StorePrefix.keyValues, "config-key", StorePrefix.pgMap,
+        StorePrefix.pgMapMeta, StorePrefix.pgStats, StorePrefix.osdStats, StorePrefix.monitorStore,
     ]
-    private static let proposalNumberKeys: Set<String> = ["accepted_pn", "last_pn"]
+    private static let proposalNumberKeys: Set<String> = [StoreKeyName.acceptedPN, StoreKeyName.lastPN]
 
     /// The prefixes that a sync copies: Ceph's, and those of any further services.
     static func targets(of member: QuorumMember) -> [String] {
@@ -68,29 +71,29 @@ final class StoreSync: MemberComponent {
 
     /// Erases the remains of an interrupted copy before anything is read.
     func recover(_ done: @escaping () -> Void) throws {
-        lastCommittedFloor = try store.version(MonitorKeys.sync, "last_committed_floor") ?? 0
+        lastCommittedFloor = try store.version(.syncFloor) ?? 0
         if member.hasFault(.resumeHalfSync) { return done() }
         guard try needsFullSync() else { return done() }
         environment.log(1, .mon, "clean up potentially inconsistent store state")
         var transaction = try erasure()
         // Without a monmap, neither program could start again before the sync has begun.
-        transaction.put(MonitorKeys.sync, "latest_monmap", member.encodedMonMap)
+        transaction.put(.monMapBeforeSync, member.encodedMonMap)
         submit(transaction, sync: true, done)
     }
 
     /// Whether the store needs a full sync, because one was interrupted or forced.
     func needsFullSync() throws -> Bool {
-        try isIncomplete() || (try store.version(MonitorKeys.sync, "force_sync") ?? 0) > 0
+        try isIncomplete() || (try store.version(.forceSync) ?? 0) > 0
     }
 
     /// Whether the store holds only a part of a copy.
-    func isIncomplete() throws -> Bool { try store.value(of: StoreKey(MonitorKeys.sync, "in_sync")) != nil }
+    func isIncomplete() throws -> Bool { try store.value(of: .inSync) != nil }
 
     private func erasure() throws -> StoreTransaction {
         var transaction = StoreTransaction()
         for prefix in targets {
             for key in try store.keys(of: prefix)
-            where prefix != Paxos.prefix || !Self.proposalNumberKeys.contains(key) {
+            where prefix != StorePrefix.paxos || !Self.proposalNumberKeys.contains(key) {
                 transaction.erase(prefix, key)
             }
         }
@@ -155,9 +158,9 @@ final class StoreSync: MemberComponent {
             lastCommittedFloor = max(lastCommittedFloor, paxos.lastCommitted)
             hasUnreadVersions = false
             var transaction = try erasure()
-            transaction.put(MonitorKeys.sync, "latest_monmap", member.encodedMonMap)
-            transaction.put(MonitorKeys.sync, "in_sync", version: 1)
-            transaction.put(MonitorKeys.sync, "last_committed_floor", version: lastCommittedFloor)
+            transaction.put(.monMapBeforeSync, member.encodedMonMap)
+            transaction.put(.inSync, version: 1)
+            transaction.put(.syncFloor, version: lastCommittedFloor)
             submit(transaction, sync: true) { [self] in
                 guard started == generation, reloadPaxos() else { return }
                 sendToProvider(MMonSync(op: .getCookieFull))
@@ -285,11 +288,11 @@ final class StoreSync: MemberComponent {
         let sent = try CephDecoder.decode(StoreTransaction.self, from: message.chunk, named: "chunk")
         var transaction = StoreTransaction()
         for case .put(let key, let value) in sent.operations where targets.contains(key.prefix) {
-            if key.prefix == Paxos.prefix, Self.proposalNumberKeys.contains(key.key) {
+            if key.prefix == StorePrefix.paxos, Self.proposalNumberKeys.contains(key.key) {
                 let sentNumber = try CephDecoder.decode(UInt64.self, from: value, named: "\(key)")
-                guard sentNumber > (try store.version(key.prefix, key.key) ?? 0) else { continue }
+                guard sentNumber > (try store.version(key) ?? 0) else { continue }
             }
-            transaction.put(key.prefix, key.key, value)
+            transaction.put(key, value)
         }
         return transaction
     }
@@ -301,27 +304,30 @@ final class StoreSync: MemberComponent {
     ) throws {
         guard first <= message.lastCommitted else { return }
         var values: [String: ByteBuffer] = [:]
-        for case .put(let key, let value) in transaction.operations where key.prefix == Paxos.prefix {
+        for case .put(let key, let value) in transaction.operations where key.prefix == StorePrefix.paxos {
             values[key.key] = value
         }
         for version in first...message.lastCommitted {
-            let key = StoreKey(Paxos.prefix, String(version))
+            let key = StoreKey(StorePrefix.paxos, String(version))
             guard let value = try values[key.key] ?? store.value(of: key), value.readableBytes > 0 else {
                 if member.hasFault(.trimPastSync) { continue }
                 throw MonitorStartError("the provider did not send paxos/\(version)")
             }
             transaction.append(try member.changes(of: value))
         }
-        transaction.put(Paxos.prefix, "last_committed", version: message.lastCommitted)
+        transaction.put(.lastCommitted(StorePrefix.paxos), version: message.lastCommitted)
     }
 
     private func finish(_ message: MMonSync) {
         do {
             var transaction = StoreTransaction()
             if isFull { try apply(from: startVersion + 1, message, to: &transaction) }
-            if isFull { transaction.put(Paxos.prefix, "last_committed", version: message.lastCommitted) }
-            for key in ["in_sync", "force_sync", "last_committed_floor", "latest_monmap"] {
-                transaction.erase(MonitorKeys.sync, key)
+            if isFull { transaction.put(.lastCommitted(StorePrefix.paxos), version: message.lastCommitted) }
+            for key in [
+                StoreKeyName.inSync, StoreKeyName.forceSync, StoreKeyName.syncFloor,
+                StoreKeyName.monMapBeforeSync,
+            ] {
+                transaction.erase(StorePrefix.sync, key)
             }
             submit(transaction, sync: true) { [self] in
                 lastCommittedFloor = 0

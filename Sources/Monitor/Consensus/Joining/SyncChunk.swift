@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
@@ -15,7 +16,7 @@ struct SyncChunk: Sendable {
     var hasRoom: Bool { bytesLeft > 0 && keysLeft > 0 }
 
     mutating func add(version key: StoreKey, _ value: ByteBuffer) {
-        transaction.put(key.prefix, key.key, value)
+        transaction.put(key, value)
         bytesLeft -= value.readableBytes
         keysLeft -= 1
     }
@@ -25,7 +26,7 @@ struct SyncChunk: Sendable {
         while cursor.isValid, hasRoom {
             let key = StoreKey(combined: cursor.rawKey)
             if prefixes.contains(key.prefix), !Self.isUncommitted(key, committed) {
-                transaction.put(key.prefix, key.key, ByteBuffer(bytes: cursor.rawValue))
+                transaction.put(key, ByteBuffer(bytes: cursor.rawValue))
                 lastKey = key
                 bytesLeft -= cursor.rawKey.count + cursor.rawValue.count
                 keysLeft -= 1
@@ -36,7 +37,7 @@ struct SyncChunk: Sendable {
 
     /// Whether a key belongs to a value that is accepted but not committed, and so may still be replaced.
     private static func isUncommitted(_ key: StoreKey, _ committed: UInt64) -> Bool {
-        key.prefix == Paxos.prefix
+        key.prefix == StorePrefix.paxos
             && (UInt64(key.key).map { $0 > committed } ?? key.key.hasPrefix("pending_"))
     }
 }

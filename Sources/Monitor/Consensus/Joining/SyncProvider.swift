@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import CephMessages
 import MonitorStore
@@ -98,7 +99,7 @@ final class SyncProvider: MemberComponent {
             bytes: member.tunables.syncMaxPayloadSize, keys: member.tunables.syncMaxPayloadKeys)
         while copy.lastCommitted < paxos.lastCommitted, chunk.hasRoom {
             copy.lastCommitted += 1
-            let key = StoreKey(Paxos.prefix, String(copy.lastCommitted))
+            let key = StoreKey(StorePrefix.paxos, String(copy.lastCommitted))
             guard let value = try environment.storeForCopies.value(of: key) else {
                 if member.hasFault(.trimPastSync) { continue }
                 throw MonitorStartError("\(key) is not in the store")

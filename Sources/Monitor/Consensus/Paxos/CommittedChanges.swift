@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
@@ -8,7 +9,9 @@ import NIOCore
 /// the committed values instead of being read back.
 package struct CommittedChanges {
     /// The per-service keys whose values are tracked.
-    private static let counterKeys: Set<String> = ["first_committed", "last_committed", "format_version"]
+    private static let counterKeys: Set<String> = [
+        StoreKeyName.firstCommitted, StoreKeyName.lastCommitted, StoreKeyName.formatVersion,
+    ]
 
     package private(set) var prefixes: Set<String> = []
     private var counters: [StoreKey: UInt64] = [:]
@@ -29,7 +32,7 @@ package struct CommittedChanges {
                 hasCounters = services.contains(last)
                 prefixes.insert(last)
             }
-            if last == "health" { noteHealth(operation) }
+            if last == StorePrefix.health { noteHealth(operation) }
             guard hasCounters, case .put(let key, let value) = operation, Self.counterKeys.contains(key.key)
             else { continue }
             counters[key] = try CephDecoder.decode(
@@ -54,5 +57,5 @@ package struct CommittedChanges {
     }
 
     /// The new value of a counter; nil if it has not changed.
-    package func counter(_ prefix: String, _ key: String) -> UInt64? { counters[StoreKey(prefix, key)] }
+    package func counter(_ key: StoreKey) -> UInt64? { counters[key] }
 }

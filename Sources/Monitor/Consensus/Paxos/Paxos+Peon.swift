@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import CephMessages
 import MonitorStore
@@ -129,9 +130,9 @@ extension Paxos {
         var committing = CommittedChanges()
         do {
             for (version, value) in missing where !hasAccepted(value, as: version) {
-                transaction.put(Self.prefix, version, value)
+                transaction.put(StorePrefix.paxos, version, value)
             }
-            transaction.put(Self.prefix, "last_committed", version: lastCommitted + UInt64(missing.count))
+            transaction.put(.lastCommitted(StorePrefix.paxos), version: lastCommitted + UInt64(missing.count))
             for (version, value) in missing {
                 guard value.readableBytes > 0 else { throw MonitorStartError("paxos/\(version) is empty") }
                 let change = try member.changes(of: value)

@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import CephMessages
 import MonitorStore
@@ -86,7 +87,7 @@ extension Paxos {
     /// it.
     private func markedAsFirst(_ value: ByteBuffer) -> ByteBuffer {
         var transaction = StoreTransaction()
-        transaction.put(Self.prefix, "first_committed", version: 1)
+        transaction.put(.firstCommitted(StorePrefix.paxos), version: 1)
         guard let changes = try? CephDecoder.decode(StoreTransaction.self, from: value) else {
             member.fail("a proposed value is not a transaction")
             return value
@@ -99,9 +100,9 @@ extension Paxos {
     /// The transaction with which a member accepts a value.
     func accepting(_ value: ByteBuffer, as version: UInt64, pn: UInt64) -> StoreTransaction {
         var transaction = StoreTransaction()
-        transaction.put(Self.prefix, version, value)
-        transaction.put(Self.prefix, "pending_v", version: version)
-        transaction.put(Self.prefix, "pending_pn", version: pn)
+        transaction.put(StorePrefix.paxos, version, value)
+        transaction.put(.pendingVersion, version: version)
+        transaction.put(.pendingPN, version: pn)
         return transaction
     }
 
@@ -149,7 +150,7 @@ extension Paxos {
     /// Applies the value and marks it as committed, in one durable write (`commit_start`).
     private func commit(_ version: UInt64, with accepted: StoreTransaction) {
         var transaction = accepted
-        transaction.put(Self.prefix, "last_committed", version: version)
+        transaction.put(.lastCommitted(StorePrefix.paxos), version: version)
         var committing = CommittedChanges()
         do {
             let change =
@@ -237,13 +238,13 @@ extension Paxos {
         environment.log(10, .paxos, "trim to \(end) (was \(firstCommitted))")
         var transaction = StoreTransaction()
         for version in firstCommitted..<end {
-            transaction.erase(Self.prefix, String(version))
+            transaction.erase(StorePrefix.paxos, String(version))
         }
-        transaction.put(Self.prefix, "first_committed", version: end)
+        transaction.put(.firstCommitted(StorePrefix.paxos), version: end)
         if member.tunables.compactOnTrim {
             // In a repaired store, `first_committed` can be 0.
             let start = max(firstCommitted, 1) - 1
-            transaction.compact(Self.prefix, from: String(start), to: String(end))
+            transaction.compact(StorePrefix.paxos, from: String(start), to: String(end))
         }
         isTrimming = true
         queue(transaction) { [self] _ in isTrimming = false }

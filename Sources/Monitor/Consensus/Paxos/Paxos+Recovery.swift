@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import CephMessages
 import MonitorStore
@@ -41,13 +42,14 @@ extension Paxos {
     /// Reads the value that this monitor accepted but did not commit.
     private func uncommittedFromStore() throws -> UncommittedValue? {
         let version = lastCommitted + 1
-        guard let value = try store.value(of: StoreKey(Self.prefix, String(version))), value.readableBytes > 0
+        guard let value = try store.value(of: StoreKey(StorePrefix.paxos, String(version))),
+            value.readableBytes > 0
         else {
             return nil
         }
         if member.hasFault(.dropPendingVersion) { return nil }
-        let pendingVersion = try store.version(Self.prefix, "pending_v") ?? 0
-        let pendingPN = try store.version(Self.prefix, "pending_pn") ?? 0
+        let pendingVersion = try store.version(.pendingVersion) ?? 0
+        let pendingPN = try store.version(.pendingPN) ?? 0
         // Stores that predate `pending_pn` hold only the value. Any proposal number above 0 will do for them.
         let pn = pendingVersion == version && pendingPN != 0 ? pendingPN : acceptedPN
         return UncommittedValue(version: version, pn: pn, value: value)
@@ -65,8 +67,8 @@ extension Paxos {
         let number = promiseNewNumber(above: floor)
         environment.log(10, .paxos, "starting recovery with proposal number \(number)")
         var transaction = StoreTransaction()
-        transaction.put(Self.prefix, "last_pn", version: lastPN)
-        transaction.put(Self.prefix, "accepted_pn", version: acceptedPN)
+        transaction.put(.lastPN, version: lastPN)
+        transaction.put(.acceptedPN, version: acceptedPN)
         counters.proposalNumbers += 1
         let started = environment.monotonicTime
         writer.write(transaction, sync: true) { [self] in
@@ -105,7 +107,7 @@ extension Paxos {
         var makesPromise = isHigher
         if member.hasFault(.acceptLowerNumber) { makesPromise = true }
         if makesPromise { guard promise(toFollow: message.pn) else { return } }
-        if isHigher { transaction.put(Self.prefix, "accepted_pn", version: acceptedPN) }
+        if isHigher { transaction.put(.acceptedPN, version: acceptedPN) }
         var reply = self.message(.last)
         do {
             if message.lastCommitted < lastCommitted {
@@ -142,7 +144,9 @@ extension Paxos {
     private func share(with message: inout MMonPaxos, from peerLast: UInt64) throws {
         guard peerLast < lastCommitted else { return }
         for version in (peerLast + 1)...lastCommitted {
-            guard let value = try store.value(of: StoreKey(Self.prefix, String(version))) else { continue }
+            guard let value = try store.value(of: StoreKey(StorePrefix.paxos, String(version))) else {
+                continue
+            }
             message.values[version] = value
         }
         counters.shares += 1

@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import CephMessages
 import MonitorStore
@@ -33,8 +34,6 @@ package final class Paxos {
         package var isUpdating: Bool { self == .updating || self == .updatingPrevious }
         package var isWriting: Bool { self == .writing || self == .writingPrevious }
     }
-
-    package static let prefix = "paxos"
 
     unowned let member: QuorumMember
     let environment: any ConsensusEnvironment
@@ -116,18 +115,18 @@ package final class Paxos {
     func load() throws {
         unreadChanges = CommittedChanges()
         leasePromise.storeLoaded(at: environment.monotonicTime)
-        lastPN = try store.version(Self.prefix, "last_pn") ?? 0
-        acceptedPN = try store.version(Self.prefix, "accepted_pn") ?? 0
+        lastPN = try store.version(.lastPN) ?? 0
+        acceptedPN = try store.version(.acceptedPN) ?? 0
         if member.hasFault(.reuseProposalNumber) { (lastPN, acceptedPN) = (0, 0) }
-        lastCommitted = try store.version(Self.prefix, "last_committed") ?? 0
-        firstCommitted = try store.version(Self.prefix, "first_committed") ?? 0
+        lastCommitted = try store.version(.lastCommitted(StorePrefix.paxos)) ?? 0
+        firstCommitted = try store.version(.firstCommitted(StorePrefix.paxos)) ?? 0
         guard firstCommitted <= lastCommitted else {
             throw MonitorStartError(
                 "paxos/first_committed is \(firstCommitted), above paxos/last_committed, \(lastCommitted)")
         }
-        try Self.checkVersion(lastCommitted, Self.prefix)
+        try Self.checkVersion(lastCommitted, StorePrefix.paxos)
         guard lastCommitted > 0 else { return }
-        guard let value = try store.value(of: StoreKey(Self.prefix, String(lastCommitted))) else {
+        guard let value = try store.value(of: StoreKey(StorePrefix.paxos, String(lastCommitted))) else {
             throw MonitorStartError("paxos/\(lastCommitted), the last committed value, is not in the store")
         }
         // Returning peers are sent this value, so it must be decodable.
@@ -207,7 +206,7 @@ package final class Paxos {
     func noteCommitted(_ version: UInt64, _ changes: CommittedChanges) {
         environment.log(10, .paxos, "\(version) is committed")
         lastCommitted = version
-        firstCommitted = changes.counter(Self.prefix, "first_committed") ?? firstCommitted
+        firstCommitted = changes.counter(.firstCommitted(StorePrefix.paxos)) ?? firstCommitted
         unreadChanges.merge(changes)
     }
 

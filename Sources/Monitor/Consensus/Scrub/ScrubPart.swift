@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
@@ -10,7 +11,8 @@ struct ScrubPart {
 
     /// Prefixes that a sync copies, but whose contents may differ between intact stores.
     static let unscrubbed: Set<String> = [
-        Paxos.prefix, "monitor_store", "pgmap", "pgmap_meta", "pgmap_pg", "pgmap_osd",
+        StorePrefix.paxos, StorePrefix.monitorStore, StorePrefix.pgMap, StorePrefix.pgMapMeta,
+        StorePrefix.pgStats, StorePrefix.osdStats,
     ]
 
     private(set) var result = ScrubResult()

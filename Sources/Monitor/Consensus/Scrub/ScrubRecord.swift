@@ -1,9 +1,10 @@
+import CephCommon
 import CephEncoding
 import MonitorStore
 
 /// The outcome of the last scrub. It is committed through Paxos, so every later leader knows it.
 package struct ScrubRecord: Equatable, Sendable {
-    static let key = StoreKey("monitor_store", "last_scrub")
+    static let key = StoreKey(StorePrefix.monitorStore, "last_scrub")
 
     /// When a scrub last reached the last key; zero if none has.
     package internal(set) var finished = UTime.zero
@@ -24,7 +25,7 @@ package struct ScrubRecord: Equatable, Sendable {
 
     var transaction: StoreTransaction {
         var transaction = StoreTransaction()
-        transaction.put(Self.key.prefix, Self.key.key, CephEncoder.encode(self))
+        transaction.put(Self.key, CephEncoder.encode(self))
         return transaction
     }
 }

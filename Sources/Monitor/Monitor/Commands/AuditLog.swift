@@ -9,7 +9,7 @@ struct AuditLog: MonitorComponent {
     let monitor: Monitor
 
     /// Writes an audit line with the command, its sender and its status.
-    func record(_ request: Request, _ command: Command, _ what: String) {
+    func record(_ request: Request, _ command: Command<Monitor>, _ what: String) {
         guard !command.mayHoldSecrets, let given = request.givenCommand else { return }
         let changes = !command.needs.isDisjoint(with: [.write, .execute])
         // Ceph 20.2 prints a space after each element instead of brackets, except in the `finished` line.
@@ -77,12 +77,12 @@ extension MMonCommand {
     fileprivate var bracketed: String { "[\(command.joined(separator: ",").shortened)]" }
 }
 
-extension Command {
-    fileprivate var mayHoldSecrets: Bool { Self.withSecrets.contains(prefix) }
-
-    /// Commands that may carry secrets, which stay out of the log. (Ceph shows those of the old name `config-key put`.)
-    fileprivate static let withSecrets = ["config set", "config-key set", "config-key put"]
+extension CommandEntry {
+    fileprivate var mayHoldSecrets: Bool { commandsWithSecrets.contains(prefix) }
 }
+
+/// Commands that may carry secrets, which stay out of the log. (Ceph shows those of the old name `config-key put`.)
+private let commandsWithSecrets = ["config set", "config-key set", "config-key put"]
 
 extension MessageEnvelope {
     /// The description of a request for this monitor's log. Commands use ceph-mon's wording, which operators search
@@ -90,7 +90,7 @@ extension MessageEnvelope {
     package var logged: String {
         guard let message = body as? MMonCommand else { return "\(type(of: body))" }
         let prefix = (try? CommandArguments(json: message.command, longest: .max))?.prefix ?? ""
-        let words = Command.withSecrets.contains(prefix) ? "[{prefix=\(prefix), …}]" : message.shortened
+        let words = commandsWithSecrets.contains(prefix) ? "[{prefix=\(prefix), …}]" : message.shortened
         return "mon_command(\(words) v \(message.paxos.version))"
     }
 }

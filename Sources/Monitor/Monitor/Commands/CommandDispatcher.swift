@@ -59,7 +59,7 @@ struct CommandDispatcher: MonitorComponent {
             let command = try command(of: call)
             request.command = (command, arguments)
             AuditLog(monitor: monitor).record(request, command, "dispatch")
-            runHandler(request)
+            runHandler(of: command, call)
             return .later
         }
     }
@@ -70,16 +70,14 @@ struct CommandDispatcher: MonitorComponent {
     func resume(_ request: Request) {
         if monitor.forwarder.answerIfApplied(request) { return }
         monitor.settle(request) {
-            guard let (command, arguments) = request.command else { return .replied }
-            try checkAccess(
-                CommandCall(context: monitor.services.context, arguments: arguments, request: request),
-                to: command)
-            runHandler(request)
+            guard let arguments = request.command?.arguments else { return .replied }
+            let call = CommandCall(context: monitor.services.context, arguments: arguments, request: request)
+            runHandler(of: try command(of: call), call)
             return .later
         }
     }
 
-    private func checkAccess(_ call: CommandCall, to command: Command) throws {
+    private func checkAccess(_ call: CommandCall, to command: Command<Monitor>) throws {
         guard !call.isAllowed(module: command.module, needs: command.needs) else { return }
         AuditLog(monitor: monitor).record(call.request, command, " access denied")
         throw CommandError(.accessDenied, "access denied")
@@ -87,7 +85,7 @@ struct CommandDispatcher: MonitorComponent {
 
     /// Looks up the command for a call.
     /// - Throws: ``CommandError`` if the command is unknown or obsolete, or the sender may not run it.
-    private func command(of call: CommandCall) throws -> Command {
+    private func command(of call: CommandCall) throws -> Command<Monitor> {
         let own = monitor.commands[call.prefix]
         guard let command = monitor.manager.command(for: call, insteadOf: own) ?? own else {
             throw unknown(call.prefix)
@@ -106,7 +104,7 @@ struct CommandDispatcher: MonitorComponent {
 
     /// Whether a command is rejected as obsolete. Deprecated commands are too if
     /// `mon_debug_deprecated_as_obsolete` is set.
-    func isObsolete(_ command: Command) -> Bool {
+    func isObsolete(_ command: Command<Monitor>) -> Bool {
         command.flags.contains(.obsolete)
             || command.flags.contains(.deprecated) && monitor.options.bool(.mon_debug_deprecated_as_obsolete)
     }
@@ -134,11 +132,12 @@ struct CommandDispatcher: MonitorComponent {
     }
 
     /// Runs a command's handler, or makes the request wait, or forwards it to the leader.
-    private func runHandler(_ request: Request) {
-        guard let (command, arguments) = request.command else { return }
-        let call = CommandCall(context: monitor.services.context, arguments: arguments, request: request)
-        if mustWaitForQuorum(command, request) { return monitor.settle(request) { .retry(.whenInQuorum) } }
-        guard let (owner, service) = monitor.services.target(of: command) else {
+    private func runHandler(of command: Command<Monitor>, _ call: CommandCall) {
+        let request = call.request
+        if command.kind == .clusterQuery, !monitor.isInQuorum, request.localReply == nil {
+            return monitor.settle(request) { .retry(.whenInQuorum) }
+        }
+        guard let service = command.service(monitor) else {
             return monitor.settle(request) { try command.handler(monitor, call) }
         }
         // Only the leader decides on a write, so forward it at once. A request that was forwarded before may already have
@@ -147,17 +146,9 @@ struct CommandDispatcher: MonitorComponent {
             return monitor.settle(request) { .forward }
         }
         monitor.gate.pass(
-            request, to: service, read: { command.kind == .read ? try command.handler(owner, call) : nil },
-            change: { try command.handler(owner, call) })
+            request, to: service, read: { command.kind == .read ? try command.handler(monitor, call) : nil },
+            change: { try command.handler(monitor, call) })
     }
-
-    /// Whether a query about the whole cluster must wait, because a monitor outside the quorum has only stale
-    /// state.
-    private func mustWaitForQuorum(_ command: Command, _ request: Request) -> Bool {
-        !monitor.isInQuorum && request.localReply == nil && Self.clusterQueries.contains(command.prefix)
-    }
-
-    private static let clusterQueries = ["status", "health", "df", "report", "versions", "node ls"]
 }
 
 extension CommandReply {

@@ -9,31 +9,37 @@ package struct CommandRegistry: Sendable {
     let level: CephRelease
     private(set) var extras = CommandExtras()
     /// The commands, in the order of the table.
-    package private(set) var commands: [Command] = []
+    package private(set) var commands: [Command<Monitor>] = []
     private var byPrefix: [String: Int] = [:]
     /// The commands that were added beyond the table.
-    private var own: [Command] = []
+    private var own: [Command<Monitor>] = []
 
     /// - Parameter handlers: a command without one is not listed, as if the release did not have it.
     /// - Parameter table: the descriptions, if they are not those of the release.
-    init(level: CephRelease, handlers: [Command], table: [CommandDescription]? = nil) {
+    init(level: CephRelease, handlers: [Command<Monitor>], table: [CommandDescription]? = nil) {
         self.level = level
         let known = Dictionary(handlers.map { ($0.prefix, $0) }, uniquingKeysWith: { first, _ in first })
         for description in table ?? CommandTable.all[level] {
             let handler = known[CommandSignature.prefix(of: description.signature)]
-            let command = description.flags.contains(.obsolete) ? Command.obsolete : handler
+            let command = description.flags.contains(.obsolete) ? .obsolete : handler
             if let command { append(command.described(by: description)) }
         }
     }
 
-    private mutating func append(_ command: Command) {
+    private mutating func append(_ command: Command<Monitor>) {
         // Several signatures may share a prefix, in which case they share a handler too.
         if byPrefix[command.prefix] == nil { byPrefix[command.prefix] = commands.count }
         commands.append(command)
     }
 
-    /// Adds commands that the table does not have.
-    mutating func add(_ more: [Command]) {
+    /// Adds the commands of a service that the table does not have.
+    mutating func addCommands(of service: some PaxosService) {
+        // Only the service's own monitor uses this copy of the registry.
+        nonisolated(unsafe) let service = service
+        add(type(of: service).commands.map { $0.through { _ in service } })
+    }
+
+    private mutating func add(_ more: [Command<Monitor>]) {
         for command in more { append(command) }
         own += more
     }
@@ -49,7 +55,7 @@ package struct CommandRegistry: Sendable {
         return registry
     }
 
-    package subscript(prefix: String) -> Command? { byPrefix[prefix].map { commands[$0] } }
+    package subscript(prefix: String) -> Command<Monitor>? { byPrefix[prefix].map { commands[$0] } }
 
     /// The name of a numbered description: `cmd007`.
     package static func descriptionName(_ number: Int) -> String {
@@ -104,17 +110,15 @@ extension CommandRegistry {
     package func help(on words: [String]) -> String { matcher.help(on: words) }
 }
 
-extension Command {
+extension Command<Monitor> {
     /// A command that the monitor answers itself, whatever state it is in.
-    package static func monitor(
-        _ words: String, _ body: @escaping @Sendable (Monitor, CommandCall) throws -> RequestOutcome
-    ) -> Command {
-        Command(words, .monitor, nil) { owner, call in
-            guard let monitor = owner as? Monitor else {
-                throw CommandError(.invalid, "no such service")
-            }
-            return try body(monitor, call)
-        }
+    package static func monitor(_ words: String, _ body: @escaping Handler) -> Command {
+        Command(words, .monitor, service: { _ in nil }, body)
+    }
+
+    /// A query about the whole cluster, which waits until the monitor is in a quorum.
+    static func clusterQuery(_ words: String, _ body: @escaping Handler) -> Command {
+        Command(words, .clusterQuery, service: { _ in nil }, body)
     }
 
     /// The handler for obsolete commands, which are still listed but always rejected.

@@ -11,8 +11,8 @@ struct DaemonCommands: MonitorComponent {
 
     private var services: ServiceSet { monitor.services }
 
-    static let all: [Command] = [
-        .monitor("node ls") { monitor, call in
+    static let all: [Command<Monitor>] = [
+        .clusterQuery("node ls") { monitor, call in
             .reply(try Self(monitor: monitor).listNodes(try call.arguments.string("type") ?? "all", call))
         },
         .monitor("mon metadata") { monitor, call in .reply(try Self(monitor: monitor).monMetadata(call)) },
@@ -23,7 +23,7 @@ struct DaemonCommands: MonitorComponent {
         .monitor("mon versions") {
             monitor, call in .reply(try Self(monitor: monitor).countMonitors(by: "ceph_version", call))
         },
-        .monitor("versions") {
+        .clusterQuery("versions") {
             monitor, call in
             let kinds = try Self(monitor: monitor).versionCounts()
             return .reply(

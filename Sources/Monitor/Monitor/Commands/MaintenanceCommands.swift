@@ -6,7 +6,7 @@ import NIOCore
 
 /// Commands that concern a single monitor.
 enum MaintenanceCommands {
-    static let all: [Command] = [
+    static let all: [Command<Monitor>] = [
         .monitor("compact") { monitor, call in
             let began = monitor.environment.monotonicTime
             monitor.environment.compact(prefixes: nil) { error in

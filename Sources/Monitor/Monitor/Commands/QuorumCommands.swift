@@ -7,7 +7,7 @@ import NIOCore
 struct QuorumCommands: MonitorComponent {
     let monitor: Monitor
 
-    static let all: [Command] = [
+    static let all: [Command<Monitor>] = [
         .monitor("quorum_status") { monitor, call in
             try call.requireQuorum()
             return .reply(

@@ -7,7 +7,7 @@ import NIOCore
 
 /// Commands that control this monitor's part in the quorum.
 enum QuorumControlCommands {
-    static let all: [Command] = [
+    static let all: [Command<Monitor>] = [
         .monitor("mon scrub") {
             monitor, call in
             guard monitor.isLeader else { return .forward }
@@ -44,8 +44,8 @@ enum QuorumControlCommands {
     /// Marks the store so that this monitor syncs it from another monitor at its next start.
     private static func forceSync(of monitor: Monitor, _ call: CommandCall) -> RequestOutcome {
         var transaction = StoreTransaction()
-        transaction.put(MonitorKeys.sync, "force_sync", version: 1)
-        transaction.put(MonitorKeys.sync, "latest_monmap", monitor.member.encodedMonMap)
+        transaction.put(.forceSync, version: 1)
+        transaction.put(.monMapBeforeSync, monitor.member.encodedMonMap)
         monitor.environment.submit(transaction, sync: true) { error in
             monitor.turn {
                 if let error { monitor.fail("cannot write to the store: \(error)") }

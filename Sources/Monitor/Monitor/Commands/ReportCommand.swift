@@ -9,8 +9,8 @@ import NIOCore
 struct ReportCommand: MonitorComponent {
     let monitor: Monitor
 
-    static let all: [Command] = [
-        .monitor("report") { monitor, call in
+    static let all: [Command<Monitor>] = [
+        .clusterQuery("report") { monitor, call in
             try call.requireQuorum()
             // Only the leader knows which osdmap epochs the OSDs have.
             guard monitor.isLeader else { return .forward }

@@ -6,8 +6,8 @@ import NIOCore
 
 /// Queries about the whole cluster (`Monitor::handle_command`).
 enum StatusCommands {
-    static let all: [Command] = [
-        .monitor("status") { monitor, call in
+    static let all: [Command<Monitor>] = [
+        .clusterQuery("status") { monitor, call in
             guard let style = call.style else {
                 return .reply(
                     CommandReply(
@@ -17,7 +17,7 @@ enum StatusCommands {
             StatusReport(monitor: monitor).dumpClusterStatus(for: call.session, to: &formatter)
             return .reply(CommandReply(output: CephFormatter.streamed(formatter.output)))
         },
-        .monitor("health") { monitor, call in
+        .clusterQuery("health") { monitor, call in
             let isDetailed = try call.arguments.string("detail") == "detail"
             let report = monitor.services.health.report
             let now = monitor.environment.now
@@ -35,7 +35,7 @@ enum StatusCommands {
                     formatter.object("time_sync") { StatusReport(monitor: monitor).dumpTimeSync(to: &$0) }
                 })
         },
-        .monitor("df") { monitor, call in
+        .clusterQuery("df") { monitor, call in
             let isDetailed = try call.arguments.string("detail") == "detail"
             var digest = monitor.digest
             // Earlier versions count degraded objects as fewer copies, which inflates MAX AVAIL while OSDs are down.

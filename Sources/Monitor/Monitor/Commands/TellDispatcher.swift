@@ -52,7 +52,7 @@ struct TellDispatcher: MonitorComponent {
     }
 }
 
-extension Command {
+extension CommandEntry {
     /// Whether the command is addressed to a single monitor, through `ceph tell` or the admin socket.
     package var isTellOnly: Bool { flags.contains([.noForward, .hidden]) }
 }

@@ -72,7 +72,7 @@ extension ManagerClient {
     /// The manager command that a call refers to; nil for the monitor's own commands and for callers in this
     /// process.
     /// - Parameter own: the monitor's command of the same name.
-    func command(for call: CommandCall, insteadOf own: Command?) -> Command? {
+    func command(for call: CommandCall, insteadOf own: Command<Monitor>?) -> Command<Monitor>? {
         // While OSDs report PG statistics to the monitors, the monitors have better data than a manager.
         if let own, !own.flags.contains(.manager) || monitor.services.pgMaps.hasStatistics {
             return nil
@@ -88,9 +88,9 @@ extension ManagerClient {
     }
 }
 
-extension Command {
+extension Command<Monitor> {
     /// Wraps a manager command as a monitor command, so that it gets the same access check and audit logging.
-    fileprivate static func ofManager(_ description: CommandDescription) -> Command {
+    fileprivate static func ofManager(_ description: CommandDescription) -> Command<Monitor> {
         Command.monitor("") { monitor, call in
             guard let message = call.request.message.body as? MMonCommand else {
                 throw CommandError(.invalid, "command not known")

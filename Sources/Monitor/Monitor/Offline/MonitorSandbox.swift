@@ -1,5 +1,6 @@
 import CephCluster
 import CephCommands
+import CephCommon
 import CephEncoding
 import CephPlacement
 import Consensus
@@ -96,7 +97,7 @@ package final class MonitorSandbox {
     /// The config-keys that commands have set or removed, including those of the configuration database.
     package func changedConfigKeys() throws -> [ConfigKeyChange] {
         let store = environment.overlay
-        return try store.changedKeys(of: KeyValueService.valuePrefix).map {
+        return try store.changedKeys(of: StorePrefix.configKeys).map {
             ConfigKeyChange(key: $0.key, old: try store.base.value(of: $0), new: try store.value(of: $0))
         }.filter { $0.old != $0.new }
     }

@@ -16,8 +16,8 @@ package enum PastStore {
     package static func make(
         from store: any KeyValueReader, at version: UInt64
     ) throws -> (store: MemoryStore, unknown: [StoreKey]) {
-        let first = try store.version("paxos", "first_committed") ?? 0
-        let last = try store.version("paxos", "last_committed") ?? 0
+        let first = try store.version(.firstCommitted(StorePrefix.paxos)) ?? 0
+        let last = try store.version(.lastCommitted(StorePrefix.paxos)) ?? 0
         guard version >= max(first, 1), version <= last else {
             throw CommandError(
                 .invalid, "paxos version \(version) is not in the log, which has \(first) to \(last)")
@@ -25,11 +25,13 @@ package enum PastStore {
         var before: [StoreKey: ByteBuffer?] = [:]
         var after: [StoreKey: Bool] = [:]
         // Iterate over the versions that exist, because a corrupt counter may hold any number.
-        let numbers = try store.keys(of: "paxos").compactMap { UInt64($0) }.filter {
+        let numbers = try store.keys(of: StorePrefix.paxos).compactMap { UInt64($0) }.filter {
             (first...last).contains($0)
         }
         for number in numbers.sorted() {
-            guard let value = try store.value(of: StoreKey("paxos", String(number))) else { continue }
+            guard let value = try store.value(of: StoreKey(StorePrefix.paxos, String(number))) else {
+                continue
+            }
             let transaction = try CephDecoder.decode(
                 StoreTransaction.self, from: value, named: "paxos/\(number)")
             for operation in transaction.operations {
@@ -52,37 +54,41 @@ package enum PastStore {
         for (key, wasPut) in after {
             if let known = before[key] {
                 if let value = known {
-                    changes.put(key.prefix, key.key, value)
+                    changes.put(key, value)
                 } else {
-                    changes.erase(key.prefix, key.key)
+                    changes.erase(key)
                 }
             } else if !wasPut {
                 // The key was erased later, so its old value is gone.
                 unknown.append(key)
-            } else if key.prefix == StoredValues.userPrefix {
+            } else if key.prefix == StorePrefix.configKeys {
                 unknown.append(key)
-                changes.erase(key.prefix, key.key)
-            } else if key.key == "last_committed", let earlier = earliestVersion(of: key.prefix, in: after) {
-                changes.put(key.prefix, key.key, version: earlier - 1)
+                changes.erase(key)
+            } else if key.key == StoreKeyName.lastCommitted,
+                let earlier = earliestVersion(of: key.prefix, in: after)
+            {
+                changes.put(key, version: earlier - 1)
             } else {
                 if !isVersion(key.key), !isLogLine(key) { unknown.append(key) }
-                changes.erase(key.prefix, key.key)
+                changes.erase(key)
             }
         }
-        changes.put("paxos", "last_committed", version: version)
-        changes.put("paxos", "first_committed", version: first)
-        let value = try store.value(of: StoreKey("paxos", String(version))) ?? ByteBuffer()
-        changes.put("paxos", version, value)
+        changes.put(.lastCommitted(StorePrefix.paxos), version: version)
+        changes.put(.firstCommitted(StorePrefix.paxos), version: first)
+        let value = try store.value(of: StoreKey(StorePrefix.paxos, String(version))) ?? ByteBuffer()
+        changes.put(StorePrefix.paxos, version, value)
         try copy.apply(changes)
         return (copy, unknown.sorted { $0.combined.lexicographicallyPrecedes($1.combined) })
     }
 
     private static func isVersion(_ key: String) -> Bool {
-        UInt64(key) != nil || (key.hasPrefix("full_") && UInt64(key.dropFirst(5)) != nil)
+        UInt64(key) != nil || (StoreKeyName.version(ofFull: key) != nil)
     }
 
     /// Whether a key is a log entry (`logm/CHANNEL/NUMBER`), which is written only once, like a version.
-    private static func isLogLine(_ key: StoreKey) -> Bool { key.prefix == "logm" && key.key.contains("/") }
+    private static func isLogLine(_ key: StoreKey) -> Bool {
+        key.prefix == StorePrefix.log && key.key.contains("/")
+    }
 
     private static func earliestVersion(of prefix: String, in keys: [StoreKey: Bool]) -> UInt64? {
         keys.compactMap { $0.key.prefix == prefix && $0.value ? UInt64($0.key.key) : nil }.filter { $0 > 0 }
@@ -93,7 +99,7 @@ package enum PastStore {
         let copy = MemoryStore()
         var batch = WriteBatch()
         try store.forEach { prefix, key, value in
-            if !prefix.elementsEqual("paxos".utf8) {
+            if !prefix.elementsEqual(StorePrefix.paxos.utf8) {
                 batch.put(Array(prefix) + [0] + Array(key), ByteBuffer(bytes: value))
             }
             return true

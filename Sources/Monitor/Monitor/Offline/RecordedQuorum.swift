@@ -32,9 +32,9 @@ struct RecordedQuorum {
     private static func lastElection(in store: any KeyValueReader) throws -> (
         leader: String, members: Substring
     )? {
-        var version = try store.version("logm", "last_committed") ?? 0
+        var version = try store.version(.lastCommitted(StorePrefix.log)) ?? 0
         // An unreadable version may hide an election, so the search ends there.
-        while version > 0, let value = try? store.value(of: StoreKey("logm", "\(version)")),
+        while version > 0, let value = try? store.value(of: StoreKey(StorePrefix.log, "\(version)")),
             let log = try? LogVersion.decode(from: value)
         {
             for entry in log.entries.reversed() where entry.name.type == .mon {

@@ -48,7 +48,10 @@ struct DiskHealth: MonitorComponent {
 
     /// Names the prefix with the most bytes in tables, and the reason why it is not trimmed.
     private var causeOfGrowth: String? {
-        let sizes = (monitor.services.all.map(\.name) + ["paxos", KeyValueService.valuePrefix, "osd_snap"])
+        let sizes =
+            (monitor.services.all.map(\.name) + [
+                StorePrefix.paxos, StorePrefix.configKeys, StorePrefix.snapshots,
+            ])
             .map {
                 prefix in
                 let range = StoreKey.range(of: prefix)
@@ -58,7 +61,7 @@ struct DiskHealth: MonitorComponent {
             }
         guard let (prefix, size) = sizes.max(by: { $0.1 < $1.1 }), size > 0 else { return nil }
         let share = "\(prefix) holds \(Self.rounded(size))"
-        if prefix == "osdmap", let obstacle = monitor.services.osdMaps.trimObstacle {
+        if prefix == StorePrefix.osdMap, let obstacle = monitor.services.osdMaps.trimObstacle {
             return "\(share), and cannot be trimmed: \(obstacle)"
         }
         return

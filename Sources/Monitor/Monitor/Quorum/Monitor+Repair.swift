@@ -8,11 +8,11 @@ extension Monitor {
     /// The contents of the empty store into which a monitor copies a peer's. It looks like an interrupted sync.
     package static func storeToRebuild(_ monmap: MonMap) -> StoreTransaction {
         var transaction = MonitorMkfs(monmap: monmap, keyring: nil).transaction
-        transaction.erase(MonitorKeys.mkfs, "monmap")
+        transaction.erase(.initialMonMap)
         // A monitor that was removed from the monmap meanwhile must not ask to be added again.
-        transaction.put(MonitorKeys.prefix, "joined", version: 1)
-        transaction.put(MonitorKeys.sync, "in_sync", version: 1)
-        transaction.put(MonitorKeys.sync, "latest_monmap", CephEncoder.encode(monmap, level: monmap.level))
+        transaction.put(.joined, version: 1)
+        transaction.put(.inSync, version: 1)
+        transaction.put(.monMapBeforeSync, CephEncoder.encode(monmap, level: monmap.level))
         return transaction
     }
 

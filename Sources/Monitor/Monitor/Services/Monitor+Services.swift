@@ -6,7 +6,8 @@ import MonitorServices
 /// The services, and their proposals.
 extension Monitor: MonitorSettings {
     /// All commands that a monitor handles.
-    static let allCommands: [Command] = MonitorCommands.all + ServiceSet.commands
+    static let allCommands: [Command<Monitor>] =
+        MonitorCommands.all + ServiceSet.commands.map { $0.through { $0.services } }
 
     package var osdMap: OSDMap { services.osdMaps.committed }
     package var fsMap: FSMap { services.fileSystems.map }

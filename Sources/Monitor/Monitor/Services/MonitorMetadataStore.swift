@@ -74,7 +74,7 @@ struct MonitorMetadataStore: MonitorComponent {
     }
 
     func fingerprint() throws -> CephUUID {
-        guard let value = try environment.store.value(of: StoreKey(MonitorKeys.prefix, "cluster_fingerprint"))
+        guard let value = try environment.store.value(of: .fingerprint)
         else { return .zero }
         return try CephDecoder.decode(CephUUID.self, from: value, named: "monitor/cluster_fingerprint")
     }

@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import Monitor
 import MonitorStore
@@ -61,7 +62,7 @@ struct RepairFiles: Sendable {
         var moved: Void? = try? cursor.seekToFirst()
         while moved != nil, cursor.isValid {
             let key = StoreKey(combined: cursor.rawKey)
-            if key.prefix == "monmap", let epoch = UInt32(key.key), epoch > newest?.epoch ?? 0 {
+            if key.prefix == StorePrefix.monMap, let epoch = UInt32(key.key), epoch > newest?.epoch ?? 0 {
                 newest =
                     (try? CephDecoder.decode(MonMap.self, from: ByteBuffer(bytes: cursor.rawValue))) ?? newest
             }
@@ -121,7 +122,7 @@ struct RepairFiles: Sendable {
     /// it stays where it is.
     func finishReplacement() throws {
         guard !FileSystem.exists(database), let copy = try? SnapshotStore(path: incoming),
-            try copy.value(of: StoreKey("mon_sync", "in_sync")) == nil, try copy.contains(prefix: "paxos")
+            try copy.value(of: .inSync) == nil, try copy.contains(prefix: StorePrefix.paxos)
         else { return }
         try translated { try FileSystem.rename(incoming, to: database) }
         try MonitorDirectory.sync(path: directory)

@@ -126,7 +126,7 @@ enum StoreTasks {
     }
 
     static func requireMagic(in store: any KeyValueReader, of directory: String) throws {
-        guard let magic = try store.value(of: StoreKey("monitor", "magic")) else {
+        guard let magic = try store.value(of: .magic) else {
             throw UsageError(
                 "\(directory) has a database, but not a monitor store (monitor/magic is missing): --mkfs was interrupted; "
                     + "run it again")
@@ -222,17 +222,17 @@ enum StoreTasks {
     }
 
     private static func inject(_ map: inout MonMap, into store: any DatabaseStore) throws {
-        let last = try store.version("monmap", "last_committed") ?? 0
+        let last = try store.version(.lastCommitted(StorePrefix.monMap)) ?? 0
         // Use an epoch above all existing ones, so that none is overwritten.
         map.epoch = max(1, UInt32(clamping: last + 1))
         var transaction = StoreTransaction()
         let value = CephEncoder.encode(map, level: map.level)
-        transaction.put("monmap", UInt64(map.epoch), value)
+        transaction.put(StorePrefix.monMap, UInt64(map.epoch), value)
         transaction.put(
-            "monmap", "latest",
+            StorePrefix.monMap, "latest",
             CephEncoder.encode(LatestMonMap(version: UInt64(map.epoch), map: map), level: map.level))
-        transaction.put("monmap", "last_committed", version: UInt64(map.epoch))
-        if last == 0 { transaction.put("monmap", "first_committed", version: UInt64(map.epoch)) }
+        transaction.put(.lastCommitted(StorePrefix.monMap), version: UInt64(map.epoch))
+        if last == 0 { transaction.put(.firstCommitted(StorePrefix.monMap), version: UInt64(map.epoch)) }
         try store.apply(transaction, sync: true)
     }
 }

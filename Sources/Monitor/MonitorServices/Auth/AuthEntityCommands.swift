@@ -8,7 +8,7 @@ import NIOCore
 struct AuthEntityCommands: AuthCommands {
     let service: AuthService
 
-    static let commands: [Command] = [
+    static let commands: [Command<AuthService>] = [
         write("auth import") { try $0.importKeyring($1) },
         write("auth add") { try $0.addEntity($1) },
         write("auth get-or-create-key") { try $0.getOrCreateKey($1) },

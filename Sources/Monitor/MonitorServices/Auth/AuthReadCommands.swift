@@ -6,7 +6,7 @@ import CephEncoding
 struct AuthReadCommands: AuthCommands {
     let service: AuthService
 
-    static let commands: [Command] = [
+    static let commands: [Command<AuthService>] = [
         read("auth export") { try $0.export($1) },
         read("auth get") { try $0.get($1) },
         read("auth get-key") { try $0.key($1) },

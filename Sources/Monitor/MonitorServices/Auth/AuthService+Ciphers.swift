@@ -8,7 +8,7 @@ import CephEncoding
 extension AuthService {
     /// The monmap's settings; nil in clusters whose monitors have none.
     var ciphers: CipherSettings? {
-        guard context.monmap.epoch > 0 else { return .initial(for: context, store: store) }
+        guard context.monmap.epoch > 0 else { return try? .initial(for: context, store: store) }
         return context.monmap.hasCiphers ? context.monmap.ciphers : nil
     }
 

@@ -45,10 +45,10 @@ package final class AuthService: ServiceState, PaxosService {
         self.monMaps = monMaps
         self.acceptsClients = acceptsClients
         self.hasFault = hasFault
-        super.init(context: context, name: "auth")
+        super.init(context: context, name: StorePrefix.auth)
     }
 
-    package static var commands: [Command] {
+    package static var commands: [Command<AuthService>] {
         [
             AuthReadCommands.commands, AuthEntityCommands.commands, FSAuthorizeCommand.commands,
             KeyRotationCommands.commands, PendingKeyCommands.commands,
@@ -75,7 +75,7 @@ package final class AuthService: ServiceState, PaxosService {
 
     package func updateFromPaxos() throws {
         guard lastCommitted > state.keys.version else { return }
-        let latest = try number("full_latest")
+        let latest = try number(StoreKeyName.fullLatest)
         if latest > state.keys.version {
             guard let value = try value(fullKey(latest)) else {
                 throw MonitorStartError("auth/full_\(latest), the latest state, is not in the store")
@@ -101,7 +101,7 @@ package final class AuthService: ServiceState, PaxosService {
     /// Removes the keyring of mkfs from the store: its keys are committed.
     private func forgetInitialKeyring() {
         var transaction = StoreTransaction()
-        transaction.erase(MonitorKeys.mkfs, "keyring")
+        transaction.erase(.initialKeyring)
         context.emit(.writeLocally(transaction))
     }
 
@@ -130,7 +130,7 @@ package final class AuthService: ServiceState, PaxosService {
         putLastCommitted(version, into: &transaction)
         encodeHealth(health(of: pendingKeys), into: &transaction)
         // The first commit also records the format of the keys.
-        if lastCommitted == 0 { transaction.put(name, "format_version", version: AuthVersion.formatVersion) }
+        if lastCommitted == 0 { transaction.put(.formatVersion(name), version: AuthVersion.formatVersion) }
     }
 
     package func read(_ proposal: StoreTransaction) throws {
@@ -155,7 +155,7 @@ package final class AuthService: ServiceState, PaxosService {
     package func trimTarget() throws -> UInt64 {
         // Only the newest version is ever requested.
         let kept = context.tunables.maxJoinDrift * 2
-        let latest = try number("full_latest")
+        let latest = try number(StoreKeyName.fullLatest)
         return lastCommitted > kept ? min(lastCommitted - kept, latest) : 0
     }
 

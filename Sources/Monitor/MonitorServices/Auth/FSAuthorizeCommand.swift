@@ -1,5 +1,6 @@
 import CephCluster
 import CephCommands
+import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
@@ -8,7 +9,7 @@ import NIOCore
 struct FSAuthorizeCommand: AuthCommands {
     let service: AuthService
 
-    static let commands: [Command] = [write("fs authorize") { try $0.authorize($1) }]
+    static let commands: [Command<AuthService>] = [write("fs authorize") { try $0.authorize($1) }]
 
     private func authorize(_ call: CommandCall) throws -> RequestOutcome {
         let name = try entity(call)
@@ -36,8 +37,8 @@ struct FSAuthorizeCommand: AuthCommands {
     }
 
     private func hasFileSystem(_ name: String) throws -> Bool {
-        guard let latest = try store.version("mdsmap", "last_committed"), latest > 0,
-            let value = try store.value(of: StoreKey("mdsmap", String(latest)))
+        guard let latest = try store.version(.lastCommitted(StorePrefix.mdsMap)), latest > 0,
+            let value = try store.value(of: StoreKey(StorePrefix.mdsMap, String(latest)))
         else { return false }
         let map = try CephDecoder.decode(FSMap.self, from: value, named: "mdsmap/\(latest)")
         return map.filesystems.values.contains { $0.mdsMap.fsName == name }

@@ -8,7 +8,7 @@ import CephEncoding
 struct KeyRotationCommands: AuthCommands {
     let service: AuthService
 
-    static let commands: [Command] = [
+    static let commands: [Command<AuthService>] = [
         write("auth rotate") { try $0.rotate($1) },
         write("auth wipe-rotating-service-keys") { handler, _ in
             try handler.replaceServiceKeys()

@@ -7,7 +7,7 @@ import CephEncoding
 struct PendingKeyCommands: AuthCommands {
     let service: AuthService
 
-    static let commands: [Command] = [
+    static let commands: [Command<AuthService>] = [
         write("auth get-or-create-pending") { try $0.getOrCreatePending($1) },
         write("auth clear-pending") { handler, call in
             try handler.changePending(call) { auth in

@@ -5,21 +5,21 @@ import CephCommands
 /// A family is a struct that holds only its service. It is made for each call, which allocates nothing.
 protocol CommandFamily: ServiceComponent, SendableMetatype {
     init(service: Service)
-    static var commands: [Command] { get }
+    static var commands: [Command<Service>] { get }
 }
 
 extension CommandFamily {
     /// A command that reads the service's state.
     static func read(
         _ prefix: String, _ body: @escaping @Sendable (Self, CommandCall) throws -> CommandReply
-    ) -> Command {
-        .read(prefix) { (service: Service, call) in try body(Self(service: service), call) }
+    ) -> Command<Service> {
+        .read(prefix) { service, call in try body(Self(service: service), call) }
     }
 
     /// A command that changes the service's pending state.
     static func write(
         _ prefix: String, _ body: @escaping @Sendable (Self, CommandCall) throws -> RequestOutcome
-    ) -> Command {
-        .write(prefix) { (service: Service, call) in try body(Self(service: service), call) }
+    ) -> Command<Service> {
+        .write(prefix) { service, call in try body(Self(service: service), call) }
     }
 }

@@ -19,7 +19,7 @@ extension PaxosService {
         context.scheduler.begin(.step("encoding", of: name))
         pace.begin(at: environment.monotonicTime)
         var changes = StoreTransaction()
-        if shouldStashFull() { try encodeFull(into: &changes) }
+        if try shouldStashFull() { try encodeFull(into: &changes) }
         try encodePending(into: &changes)
         guard changes.byteCount <= Self.longestProposal else {
             throw CommandError(
@@ -30,7 +30,7 @@ extension PaxosService {
         try read(changes)
         var asCommitted = CommittedChanges()
         try asCommitted.note(changes, countersOf: prefixes)
-        _ = try changes.record(HealthCheckMap.self, StoredHealth.prefix, name)
+        _ = try changes.record(HealthCheckMap.self, StorePrefix.health, name)
         return changes
     }
 

@@ -1,3 +1,4 @@
+import CephCommon
 import MonitorStore
 
 /// Removes old versions that ``PaxosService/trimTarget()`` does not need any more.
@@ -19,8 +20,8 @@ extension PaxosService {
             guard end > firstCommitted else { return }
             var transaction = StoreTransaction()
             try trim(from: firstCommitted, to: end, in: &transaction)
-            transaction.put(name, "first_committed", version: end)
-            if case let latest = try number("full_latest"), latest > 0, latest < end {
+            transaction.put(.firstCommitted(name), version: end)
+            if case let latest = try number(StoreKeyName.fullLatest), latest > 0, latest < end {
                 environment.log(
                     0, .mon, "service \(name): trim skipped, because it would remove full_latest \(latest)")
                 return

@@ -53,7 +53,7 @@ package protocol PaxosService: ServiceState, WriteableService {
     /// Encodes the full state in addition to the incrementals, if the service stores one (`encode_full`).
     func encodeFull(into transaction: inout StoreTransaction) throws
     /// Whether a full state is due in addition to the incrementals (`should_stash_full`).
-    func shouldStashFull() -> Bool
+    func shouldStashFull() throws -> Bool
     /// How long to gather changes before they are proposed; nil to go on gathering (`should_propose`).
     func proposalDelay() -> Duration?
     /// Whether clients wait for this service's changes. If so, the proposal interval adapts to the cost of a
@@ -89,7 +89,7 @@ package protocol PaxosService: ServiceState, WriteableService {
     // MARK: Requests
 
     /// The commands that read and change this service.
-    static var commands: [Command] { get }
+    static var commands: [Command<Self>] { get }
     /// Whether this service handles messages of this type.
     func handles(_ message: any CephMessage) -> Bool
     /// Handles a message without changing any state. Returns false if the message must go on to
@@ -129,8 +129,8 @@ extension PaxosService {
     package var hasInitialState: Bool { true }
     package func prepareToEncode() -> Bool { true }
     package func encodeFull(into transaction: inout StoreTransaction) throws {}
-    package func shouldStashFull() -> Bool {
-        guard let latest = try? number("full_latest") else { return true }
+    package func shouldStashFull() throws -> Bool {
+        let latest = try number(StoreKeyName.fullLatest)
         return latest == 0 || lastCommitted &- latest > context.tunables.stashFullInterval
     }
     package func proposalDelay() -> Duration? { gatheringDelay }
@@ -175,13 +175,13 @@ extension PaxosService {
     /// - Parameter changes: nil if the changes are not known.
     package func refresh(_ changes: CommittedChanges? = nil) throws {
         if let changes {
-            firstCommitted = changes.counter(name, "first_committed") ?? firstCommitted
-            lastCommitted = changes.counter(name, "last_committed") ?? lastCommitted
-            formatVersion = changes.counter(name, "format_version") ?? formatVersion
+            firstCommitted = changes.counter(.firstCommitted(name)) ?? firstCommitted
+            lastCommitted = changes.counter(.lastCommitted(name)) ?? lastCommitted
+            formatVersion = changes.counter(.formatVersion(name)) ?? formatVersion
         } else {
-            firstCommitted = try number("first_committed")
-            lastCommitted = try number("last_committed")
-            formatVersion = try number("format_version")
+            firstCommitted = try number(StoreKeyName.firstCommitted)
+            lastCommitted = try number(StoreKeyName.lastCommitted)
+            formatVersion = try number(StoreKeyName.formatVersion)
         }
         try Paxos.checkVersion(lastCommitted, name)
         if firstCommitted > lastCommitted {

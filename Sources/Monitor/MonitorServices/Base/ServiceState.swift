@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import Consensus
 import MonitorStore
@@ -65,14 +66,14 @@ open class ServiceState {
     package func number(_ key: String) throws -> UInt64 { try store.version(name, key) ?? 0 }
 
     /// The key of a full state: `full_N`.
-    package func fullKey(_ version: UInt64) -> String { "full_\(version)" }
+    package func fullKey(_ version: UInt64) -> String { StoreKeyName.full(version) }
 
     // MARK: Transactions
 
     package func putLastCommitted(_ version: UInt64, into transaction: inout StoreTransaction) {
-        transaction.put(name, "last_committed", version: version)
+        transaction.put(.lastCommitted(name), version: version)
         // The very first version also sets `first_committed`.
-        if firstCommitted == 0 { transaction.put(name, "first_committed", version: version) }
+        if firstCommitted == 0 { transaction.put(.firstCommitted(name), version: version) }
     }
 
     package func put(_ version: UInt64, _ value: ByteBuffer, into transaction: inout StoreTransaction) {
@@ -87,6 +88,6 @@ open class ServiceState {
 
     /// Marks `full_VERSION` as the latest full state (`put_version_latest_full`).
     package func putLatestFull(_ version: UInt64, into transaction: inout StoreTransaction) {
-        transaction.put(name, "full_latest", version: version)
+        transaction.put(.fullLatest(name), version: version)
     }
 }

@@ -4,7 +4,7 @@ import CephEncoding
 import NIOCore
 
 extension ConfigService {
-    static let configCommands: [Command] =
+    static let configCommands: [Command<ConfigService>] =
         [
             .write("config set", set),
             .write("config rm", remove),

@@ -4,13 +4,13 @@ import CephEncoding
 import NIOCore
 
 extension ConfigService {
-    static let readCommands: [Command] = [
+    static let readCommands: [Command<ConfigService>] = [
         .read("config get", get),
         .read("config dump") {
-            (service: ConfigService, call) in
+            service, call in
             call.reply(plain: service.map.plain(at: call.release)) { service.map.dumpList(to: &$0) }
         },
-        .read("config help") { (service: ConfigService, call) in
+        .read("config help") { service, call in
             let name = MonitorOptions.normalized(try call.arguments.string("key") ?? "")
             guard let option = service.option(named: name) else {
                 throw CommandError(
@@ -20,7 +20,7 @@ extension ConfigService {
             return call.reply(plain: option.help + note) { $0.dump("option", option) }
         },
         .read("config ls") {
-            (service: ConfigService, call) in
+            service, call in
             let names =
                 service.context.options.table.listedNames
                 + service.moduleOptions.keys.sorted(by: String.precedes)
@@ -29,7 +29,7 @@ extension ConfigService {
             }
         },
         .read("config log", log),
-        .read("config generate-minimal-conf") { (service: ConfigService, _) in
+        .read("config generate-minimal-conf") { service, _ in
             CommandReply(text: service.minimalConfiguration)
         },
     ]

@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
 import MonitorStore
@@ -34,10 +35,10 @@ package final class ConfigService: ServiceState, PaxosService {
         self.keys = keys
         self.crush = crush
         self.managerModules = managerModules
-        super.init(context: context, name: "config")
+        super.init(context: context, name: StorePrefix.config)
     }
 
-    package static var commands: [Command] { configCommands }
+    package static var commands: [Command<ConfigService>] { configCommands }
     package func handles(_ message: any CephMessage) -> Bool { message.is(MGetConfig.self) }
 
     // MARK: Loading

@@ -5,12 +5,12 @@ import CephEncoding
 import NIOCore
 
 extension HealthService {
-    static let healthCommands: [Command] = [
-        .write("health mute") { (service: HealthService, call) in
+    static let healthCommands: [Command<HealthService>] = [
+        .write("health mute") { service, call in
             try service.mute(call.arguments)
             return .propose(CommandReply())
         },
-        .write("health unmute") { (service: HealthService, call) in
+        .write("health unmute") { service, call in
             if let code = try call.arguments.string("code") {
                 service.pendingMutes.removeValue(forKey: code)
             } else {

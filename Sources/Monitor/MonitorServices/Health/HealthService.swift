@@ -58,10 +58,10 @@ package final class HealthService: ServiceState, PaxosService {
 
     init(context: ServiceContext, _ dependencies: Dependencies) {
         self.dependencies = dependencies
-        super.init(context: context, name: StoredHealth.prefix)
+        super.init(context: context, name: StorePrefix.health)
     }
 
-    package static var commands: [Command] { healthCommands }
+    package static var commands: [Command<HealthService>] { healthCommands }
 
     // MARK: State
 

@@ -10,7 +10,7 @@ extension PaxosService {
     /// Writes the checks of the proposed state, and logs the changes among them
     /// (`PaxosService::encode_health`).
     package func encodeHealth(_ checks: HealthCheckMap, into transaction: inout StoreTransaction) {
-        transaction.put(StoredHealth.prefix, name, context.encoded(checks))
+        transaction.put(StorePrefix.health, name, context.encoded(checks))
         context.emit(.healthProposed(checks, service: name))
     }
 }

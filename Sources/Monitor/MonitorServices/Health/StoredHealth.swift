@@ -6,7 +6,6 @@ import NIOCore
 
 /// A cache of the values under `health`. Reading them after each commit would take longer than the commit.
 final class StoredHealth {
-    static let prefix = "health"
 
     private let environment: any BasicEnvironment
     private var values: [String: ByteBuffer] = [:]
@@ -21,10 +20,11 @@ final class StoredHealth {
     func forget() { (values, decoded) = ([:], [:]) }
 
     func record<T: CephRecord>(_ key: String, _ absent: T) throws -> T {
-        let value = try values[key] ?? environment.store.value(of: StoreKey(Self.prefix, key)) ?? ByteBuffer()
+        let value =
+            try values[key] ?? environment.store.value(of: StoreKey(StorePrefix.health, key)) ?? ByteBuffer()
         values[key] = value
         guard value.readableBytes > 0 else { return absent }
-        return try CephDecoder.decode(T.self, from: value, named: "\(Self.prefix)/\(key)")
+        return try CephDecoder.decode(T.self, from: value, named: "\(StorePrefix.health)/\(key)")
     }
 
     /// A service's committed checks. Unreadable ones count as none, and are logged.

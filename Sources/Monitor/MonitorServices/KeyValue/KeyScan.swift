@@ -1,4 +1,5 @@
 import CephCommands
+import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
@@ -22,7 +23,7 @@ final class KeyScan: @unchecked Sendable {
 
     init(of store: any KeyValueReader, beginningWith prefix: String, keepsValues: Bool) throws {
         self.keepsValues = keepsValues
-        start = StoreKey(KeyValueService.valuePrefix, prefix).combined
+        start = StoreKey(StorePrefix.configKeys, prefix).combined
         cursor = try store.makeCursor()
         try cursor.seek(start)
     }

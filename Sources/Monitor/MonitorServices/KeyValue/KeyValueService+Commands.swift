@@ -5,8 +5,8 @@ import CephEncoding
 import NIOCore
 
 extension KeyValueService {
-    static let keyValueCommands: [Command] = [
-        .read("config-key get") { (service: KeyValueService, call) in
+    static let keyValueCommands: [Command<KeyValueService>] = [
+        .read("config-key get") { service, call in
             // If no key is given, Ceph looks up the empty key.
             guard let value = try service.storedValue(call.arguments.string("key") ?? "") else {
                 throw CommandError(.noEntry, "")
@@ -15,16 +15,16 @@ extension KeyValueService {
         },
         write("config-key set", set), write("config-key put", set),
         write("config-key del", erase), write("config-key rm", erase),
-        .read("config-key exists") { (service: KeyValueService, call) in
+        .read("config-key exists") { service, call in
             let key = try call.arguments.string("key") ?? ""
             guard try service.storedValue(key) != nil else {
                 throw CommandError(.noEntry, "key '\(key)' doesn't exist")
             }
             return CommandReply(status: "key '\(key)' exists")
         },
-        .reading("config-key list") { (service: KeyValueService, call) in try service.list(call) },
-        .reading("config-key ls") { (service: KeyValueService, call) in try service.list(call) },
-        .reading("config-key dump") { (service: KeyValueService, call) in
+        .reading("config-key list") { service, call in try service.list(call) },
+        .reading("config-key ls") { service, call in try service.list(call) },
+        .reading("config-key dump") { service, call in
             let prefix = try call.arguments.string("key") ?? ""
             return try KeyScan(of: service.store, beginningWith: prefix, keepsValues: true)
                 .reply(call) { [form = call.form] entries in
@@ -75,8 +75,8 @@ extension KeyValueService {
     private static func write(
         _ prefix: String,
         _ change: @escaping @Sendable (KeyValueService, String, CommandCall) throws -> CommandReply
-    ) -> Command {
-        .write(prefix) { (service: KeyValueService, call) in
+    ) -> Command<KeyValueService> {
+        .write(prefix) { service, call in
             guard let key = try call.arguments.string("key") else {
                 throw CommandError(.invalid, "must specify a key")
             }

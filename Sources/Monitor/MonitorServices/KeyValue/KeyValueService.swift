@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
 import MonitorStore
@@ -9,17 +10,15 @@ import NIOCore
 /// The values are stored under the prefix `mon_config_key`. Each version of `kv` records the changes that it
 /// made.
 package final class KeyValueService: ServiceState, PaxosService {
-    /// The store prefix that holds the current values.
-    package static let valuePrefix = "mon_config_key"
 
     /// The changes of the next version; nil erases a key.
     package private(set) var pending = KeyValueVersion()
 
     init(context: ServiceContext) {
-        super.init(context: context, name: "kv")
+        super.init(context: context, name: StorePrefix.keyValues)
     }
 
-    package static var commands: [Command] { keyValueCommands }
+    package static var commands: [Command<KeyValueService>] { keyValueCommands }
 
     /// Values are read from the store on demand, so there is no state to update or to forget.
     package func updateFromPaxos() throws {}
@@ -39,9 +38,9 @@ package final class KeyValueService: ServiceState, PaxosService {
         put(version, context.encoded(pending), into: &transaction)
         for (key, value) in pending.changes {
             if let value {
-                transaction.put(Self.valuePrefix, key, value)
+                transaction.put(StorePrefix.configKeys, key, value)
             } else {
-                transaction.erase(Self.valuePrefix, key)
+                transaction.erase(StorePrefix.configKeys, key)
             }
         }
     }
@@ -65,7 +64,7 @@ package final class KeyValueService: ServiceState, PaxosService {
 
     /// The committed value of a key.
     package func storedValue(_ key: String) throws -> ByteBuffer? {
-        try store.value(of: StoreKey(Self.valuePrefix, key))
+        try store.value(of: StoreKey(StorePrefix.configKeys, key))
     }
 
     /// Committed keys that begin with `prefix`, in order, with their values.
@@ -82,7 +81,8 @@ package final class KeyValueService: ServiceState, PaxosService {
     /// Erases the keys of a device or daemon that is destroyed (`do_osd_destroy`, `do_mds…`): all that begin
     /// with one of `prefixes`.
     package func erase(keysWith prefixes: [String]) throws {
-        for key in try store.keys(of: Self.valuePrefix) where prefixes.contains(where: key.hasBytePrefix) {
+        for key in try store.keys(of: StorePrefix.configKeys)
+        where prefixes.contains(where: key.hasBytePrefix) {
             erase(key)
         }
     }

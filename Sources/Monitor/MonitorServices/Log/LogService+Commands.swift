@@ -4,8 +4,8 @@ import CephEncoding
 import NIOCore
 
 extension LogService {
-    static let logCommands: [Command] = [
-        .write("log") { (service: LogService, call) in
+    static let logCommands: [Command<LogService>] = [
+        .write("log") { service, call in
             // Ceph does not accept a single string as a list.
             if case .string? = call.arguments["logtext"] {
                 throw CommandError(.invalid, "bad or missing field 'logtext'")
@@ -23,7 +23,7 @@ extension LogService {
                     channel: LogChannel.cluster))
             return .propose(CommandReply())
         },
-        .read("log last") { (service: LogService, call) in
+        .read("log last") { service, call in
             var level = ClogType.info
             if let name = try call.arguments.string("level") {
                 guard let known = ClogType(level: name) else {

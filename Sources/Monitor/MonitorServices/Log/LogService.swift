@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
 import Consensus
@@ -28,10 +29,10 @@ package final class LogService: ServiceState, PaxosService {
 
     init(context: ServiceContext, maxOSD: @escaping () -> Int) {
         self.maxOSD = maxOSD
-        super.init(context: context, name: "logm")
+        super.init(context: context, name: StorePrefix.log)
     }
 
-    package static var commands: [Command] { logCommands }
+    package static var commands: [Command<LogService>] { logCommands }
 
     package func handles(_ message: any CephMessage) -> Bool { message.is(MLog.self) }
 
@@ -41,7 +42,7 @@ package final class LogService: ServiceState, PaxosService {
 
     package func updateFromPaxos() throws {
         guard lastCommitted > summary.version || lastCommitted == 0 else { return }
-        let latest = try number("full_latest")
+        let latest = try number(StoreKeyName.fullLatest)
         if latest > summary.version {
             guard let value = try value(fullKey(latest)) else {
                 throw MonitorStartError("logm/full_\(latest), the latest summary, is not in the store")
@@ -96,9 +97,9 @@ package final class LogService: ServiceState, PaxosService {
 
     package func read(_ proposal: StoreTransaction) throws { _ = try next(LogVersion.self, in: proposal) }
 
-    package func shouldStashFull() -> Bool {
+    package func shouldStashFull() throws -> Bool {
         guard context.release >= .quincy else { return true }
-        guard let latest = try? number("full_latest") else { return true }
+        let latest = try number(StoreKeyName.fullLatest)
         let period: UInt64 = min(
             context.options.int(.mon_log_full_interval), context.options.int(.mon_max_log_epochs))
         return lastCommitted &- latest > period

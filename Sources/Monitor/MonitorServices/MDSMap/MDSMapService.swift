@@ -17,8 +17,6 @@ import NIOCore
 /// MDS daemons send beacons. The leader assigns ranks to standbys, and takes ranks away from daemons whose beacons
 /// stop.
 package final class MDSMapService: ServiceState, PaxosService {
-    static let healthPrefix = "mds_health"
-    static let metadataPrefix = "mds_metadata"
     static let metadataKey = "last_metadata"
 
     /// The last beacon of an MDS.
@@ -47,10 +45,10 @@ package final class MDSMapService: ServiceState, PaxosService {
 
     init(context: ServiceContext, osdMaps: any FileSystemPools) {
         self.osdMaps = osdMaps
-        super.init(context: context, name: "mdsmap")
+        super.init(context: context, name: StorePrefix.mdsMap)
     }
 
-    package static var commands: [Command] {
+    package static var commands: [Command<MDSMapService>] {
         [
             MDSReadCommands.commands, MDSWriteCommands.commands, FSReadCommands.commands,
             FSNewCommand.commands,
@@ -89,7 +87,7 @@ package final class MDSMapService: ServiceState, PaxosService {
     private func loadHealth() throws {
         health = [:]
         for gid in map.allInfo.keys {
-            let key = StoreKey(Self.healthPrefix, String(gid))
+            let key = StoreKey(StorePrefix.mdsHealth, String(gid))
             guard let value = try store.value(of: key), value.readableBytes > 0 else { continue }
             health[gid] = try CephDecoder.decode(MDSHealth.self, from: value, named: "mds_health/\(gid)")
         }
@@ -103,7 +101,7 @@ package final class MDSMapService: ServiceState, PaxosService {
     }
 
     private var encodedMetadata: ByteBuffer? {
-        get throws { try store.value(of: StoreKey(Self.metadataPrefix, Self.metadataKey)) }
+        get throws { try store.value(of: StoreKey(StorePrefix.mdsMetadata, Self.metadataKey)) }
     }
     /// Whether any MDS has ever booted.
     package var hasStoredMetadata: Bool { get throws { try encodedMetadata != nil } }
@@ -169,16 +167,16 @@ package final class MDSMapService: ServiceState, PaxosService {
         if let next = try next(FSMap.self, in: proposal) {
             try osdMaps.checkPools(of: next, before: map)
         }
-        _ = try proposal.record(MDSMetadata.self, Self.metadataPrefix, Self.metadataKey)
+        _ = try proposal.record(MDSMetadata.self, StorePrefix.mdsMetadata, Self.metadataKey)
     }
 
     private func encodeHealth(of servers: CephMap<UInt64, MDSInfo>, into transaction: inout StoreTransaction)
     {
         for (gid, metrics) in pendingHealth where servers.contains(gid) && health[gid] != metrics {
-            transaction.put(Self.healthPrefix, String(gid), context.encoded(metrics))
+            transaction.put(StorePrefix.mdsHealth, String(gid), context.encoded(metrics))
         }
         for gid in health.keys where !servers.contains(gid) {
-            transaction.erase(Self.healthPrefix, String(gid))
+            transaction.erase(StorePrefix.mdsHealth, String(gid))
         }
         let checks = pending.healthChecks(
             withHealth: pendingHealth.filter { servers.contains($0.key) }, at: context.release)
@@ -189,7 +187,7 @@ package final class MDSMapService: ServiceState, PaxosService {
         let count = pendingMetadata.servers.count
         pendingMetadata.servers.removeAll { pending.roles[$0.key] == nil }
         guard isMetadataChanged || pendingMetadata.servers.count < count else { return }
-        transaction.put(Self.metadataPrefix, Self.metadataKey, context.encoded(pendingMetadata))
+        transaction.put(StorePrefix.mdsMetadata, Self.metadataKey, context.encoded(pendingMetadata))
     }
 
     package func trimTarget() throws -> UInt64 {

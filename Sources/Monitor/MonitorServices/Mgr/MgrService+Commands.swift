@@ -4,22 +4,22 @@ import CephEncoding
 import NIOCore
 
 extension MgrService {
-    static let mgrCommands: [Command] = mapCommands + metadataCommands + changeCommands
+    static let mgrCommands: [Command<MgrService>] = mapCommands + metadataCommands + changeCommands
 
-    private static let mapCommands: [Command] = [
+    private static let mapCommands: [Command<MgrService>] = [
         .read("mgr stat") {
-            (service: MgrService, call) in
+            service, call in
             call.formatted(.jsonPretty) { formatter in
                 formatter.object("stat") { service.map.dumpStat(to: &$0) }
             }
         },
-        .read("mgr dump") { (service: MgrService, call) in
+        .read("mgr dump") { service, call in
             let epoch = try call.arguments.int("epoch") ?? Int64(service.map.epoch)
             let map = try service.map(ofEpoch: epoch)
             return call.formatted(.jsonPretty) { $0.dump("mgrmap", map) }
         },
         .read("mgr module ls") {
-            (service: MgrService, call) in
+            service, call in
             let release = service.context.monmap.minMonRelease
             guard call.style != nil || call.release < .reef else {
                 return CommandReply(text: service.map.moduleTable(for: release))
@@ -29,7 +29,7 @@ extension MgrService {
             }
         },
         .read("mgr services") {
-            (service: MgrService, call) in
+            service, call in
             call.formatted(.jsonPretty) { formatter in
                 formatter.object("services") { service.map.dumpServices(to: &$0) }
             }
@@ -46,8 +46,8 @@ extension MgrService {
 
     // MARK: Metadata
 
-    private static let metadataCommands: [Command] = [
-        .read("mgr metadata") { (service: MgrService, call) in
+    private static let metadataCommands: [Command<MgrService>] = [
+        .read("mgr metadata") { service, call in
             if let name = try call.arguments.string("who"), !name.isEmpty {
                 guard service.map.hasDaemon(named: name) else {
                     throw CommandError(.noEntry, "mgr.\(name) does not exist")
@@ -72,13 +72,13 @@ extension MgrService {
                 }
             }
         },
-        .read("mgr count-metadata") { (service: MgrService, call) in
+        .read("mgr count-metadata") { service, call in
             let property = try call.arguments.string("property") ?? ""
             return try service.census().counts(of: property).reply(
                 to: call, named: property)
         },
         .read("mgr versions") {
-            (service: MgrService, call) in
+            service, call in
             try service.census().counts(of: "ceph_version")
                 .reply(to: call, named: "ceph_version")
         },
@@ -86,16 +86,16 @@ extension MgrService {
 
     // MARK: Changes
 
-    private static let changeCommands: [Command] = [
-        .write("mgr fail") { (service: MgrService, call) in try service.fail(call) },
-        .write("mgr set") { (service: MgrService, call) in try service.setVariable(call) },
-        .write("mgr module enable") { (service: MgrService, call) in
+    private static let changeCommands: [Command<MgrService>] = [
+        .write("mgr fail") { service, call in try service.fail(call) },
+        .write("mgr set") { service, call in try service.setVariable(call) },
+        .write("mgr module enable") { service, call in
             .propose(CommandReply(status: try service.enableModule(call.arguments), text: ""))
         },
-        .write("mgr module disable") { (service: MgrService, call) in
+        .write("mgr module disable") { service, call in
             .propose(CommandReply(status: try service.disableModule(call.arguments), text: ""))
         },
-        .write("mgr module force disable") { (service: MgrService, call) in
+        .write("mgr module force disable") { service, call in
             .propose(CommandReply(status: try service.forceDisableModule(call), text: ""))
         },
     ]

@@ -15,8 +15,6 @@ import NIOCore
 /// | `mgr_metadata` | name | the metadata of a manager and its host |
 /// | `mgr_command_descs` | (empty) | the commands that the active manager answers |
 package final class MgrService: ServiceState, PaxosService {
-    static let metadataPrefix = "mgr_metadata"
-    static let commandsPrefix = "mgr_command_descs"
 
     /// The committed map.
     package private(set) var map = MgrMap()
@@ -55,10 +53,10 @@ package final class MgrService: ServiceState, PaxosService {
 
     init(context: ServiceContext, _ dependencies: Dependencies) {
         self.dependencies = dependencies
-        super.init(context: context, name: "mgr")
+        super.init(context: context, name: StorePrefix.mgr)
     }
 
-    package static var commands: [Command] { mgrCommands }
+    package static var commands: [Command<MgrService>] { mgrCommands }
 
     // MARK: State
 
@@ -78,9 +76,9 @@ package final class MgrService: ServiceState, PaxosService {
     }
 
     private func loadCommands() throws {
-        guard let value = try store.value(of: StoreKey(Self.commandsPrefix, "")) else { return }
+        guard let value = try store.value(of: StoreKey(StorePrefix.mgrCommands, "")) else { return }
         let stored = try CephDecoder.decode(
-            CommandDescriptions.self, from: value, named: "\(Self.commandsPrefix)/"
+            CommandDescriptions.self, from: value, named: "\(StorePrefix.mgrCommands)/"
         ).commands
         if !stored.isEmpty { storedCommands = stored }
     }
@@ -122,9 +120,9 @@ package final class MgrService: ServiceState, PaxosService {
         put(version, context.encoded(pending, features: features), into: &transaction)
         putLastCommitted(version, into: &transaction)
         for (name, metadata) in pendingMetadata {
-            transaction.put(Self.metadataPrefix, name, context.encoded(metadata))
+            transaction.put(StorePrefix.mgrMetadata, name, context.encoded(metadata))
         }
-        for name in pendingMetadataRemovals { transaction.erase(Self.metadataPrefix, name) }
+        for name in pendingMetadataRemovals { transaction.erase(StorePrefix.mgrMetadata, name) }
         if pending.activeGID != 0 { transaction.put(name, "ever_had_active_mgr", version: 1) }
         encodeHealth(pendingHealth, into: &transaction)
         if !pendingCommands.isEmpty {
@@ -134,7 +132,7 @@ package final class MgrService: ServiceState, PaxosService {
                 return command
             }
             let value = context.encoded(CommandDescriptions(marked))
-            transaction.put(Self.commandsPrefix, "", value)
+            transaction.put(StorePrefix.mgrCommands, "", value)
         }
     }
 
@@ -188,7 +186,7 @@ package final class MgrService: ServiceState, PaxosService {
 
     /// The metadata of a manager; nil if none is stored.
     func metadata(of name: String) throws -> DaemonMetadata? {
-        guard let value = try store.value(of: StoreKey(Self.metadataPrefix, name)) else { return nil }
+        guard let value = try store.value(of: StoreKey(StorePrefix.mgrMetadata, name)) else { return nil }
         return try DaemonMetadata.decode(from: value)
     }
 

@@ -6,8 +6,8 @@ import CephPlacement
 /// Tracks the availability of each pool (`MgrStatMonitor::calc_pool_availability`). The leader counts when the manager
 /// reports, so the result is committed with the report that it comes from, and every member can answer.
 extension MgrStatService {
-    static let availabilityCommands: [Command] = [
-        .read("osd pool availability-status") { (service: MgrStatService, call) in
+    static let availabilityCommands: [Command<MgrStatService>] = [
+        .read("osd pool availability-status") { service, call in
             guard service.tracksPools else {
                 throw CommandError(
                     .notSupported,
@@ -21,7 +21,7 @@ extension MgrStatService {
                 }
             }
         },
-        .write("osd pool clear-availability-status") { (service: MgrStatService, call) in
+        .write("osd pool clear-availability-status") { service, call in
             try service.clearAvailability(call)
         },
     ]

@@ -31,10 +31,10 @@ package final class MgrStatService: ServiceState, PaxosService {
     init(context: ServiceContext, osdMap: @escaping () -> OSDMap, activeManager: @escaping () -> UInt64) {
         self.osdMap = osdMap
         self.activeManager = activeManager
-        super.init(context: context, name: "mgrstat")
+        super.init(context: context, name: StorePrefix.mgrStat)
     }
 
-    package static var commands: [Command] { availabilityCommands }
+    package static var commands: [Command<MgrStatService>] { availabilityCommands }
 
     // MARK: State
 

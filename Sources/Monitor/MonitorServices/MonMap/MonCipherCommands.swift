@@ -5,7 +5,7 @@ import CephCommands
 struct MonCipherCommands: MonMapCommands {
     let service: MonMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<MonMapService>] = [
         write("mon set") { try $0.setCipher($1.arguments) }
     ]
 

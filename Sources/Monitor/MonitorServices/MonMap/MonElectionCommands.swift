@@ -6,7 +6,7 @@ import CephEncoding
 struct MonElectionCommands: MonMapCommands {
     let service: MonMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<MonMapService>] = [
         write("mon set election_strategy") { handler, call in
             let strategies: [String: MonMap.ElectionStrategy] = [
                 "classic": .classic, "disallow": .disallow, "connectivity": .connectivity,

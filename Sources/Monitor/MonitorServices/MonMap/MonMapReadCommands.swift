@@ -7,7 +7,7 @@ import CephEncoding
 struct MonMapReadCommands: MonMapCommands {
     let service: MonMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<MonMapService>] = [
         read("mon dump") { handler, call in
             let map = try handler.map(call)
             let quorum = handler.context.quorum.members.sorted()

@@ -13,10 +13,10 @@ package final class MonMapService: ServiceState, PaxosService {
     package var pending = MonMap()
 
     init(context: ServiceContext) {
-        super.init(context: context, name: "monmap")
+        super.init(context: context, name: StorePrefix.monMap)
     }
 
-    package static var commands: [Command] {
+    package static var commands: [Command<MonMapService>] {
         [
             MonMapReadCommands.commands, MonMemberCommands.commands, MonElectionCommands.commands,
             MonCipherCommands.commands,
@@ -46,7 +46,7 @@ package final class MonMapService: ServiceState, PaxosService {
         pending = context.monmap
         pending.epoch = 1
         pending.created = environment.now
-        pending.ciphers = .initial(for: context, store: store) ?? CipherSettings()
+        pending.ciphers = try .initial(for: context, store: store) ?? CipherSettings()
         pending.lastChanged = pending.created
         pending.minMonRelease = context.release
         // Without initial features, the map gets them once all its monitors are in the quorum, as after an upgrade.
@@ -80,7 +80,7 @@ package final class MonMapService: ServiceState, PaxosService {
         if version == 1 {
             transaction.putNewFingerprint(from: environment)
             // Once the first map is committed, the initial copy is not needed any more.
-            transaction.erase(MonitorKeys.mkfs, "monmap")
+            transaction.erase(.initialMonMap)
         }
         encodeHealth(pending.healthChecks, into: &transaction)
     }

@@ -6,7 +6,7 @@ import CephEncoding
 package struct MonMemberCommands: MonMapCommands {
     let service: MonMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<MonMapService>] = [
         write("mon add") { try $0.add($1.arguments) },
         write("mon rm") { try $0.remove($1.arguments) },
         write("mon remove") { try $0.remove($1.arguments) },

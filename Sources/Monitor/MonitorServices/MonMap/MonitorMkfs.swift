@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import Consensus
 import MonitorStore
@@ -22,17 +23,17 @@ package struct MonitorMkfs: Sendable {
     /// The keys that Ceph's mkfs writes, in one transaction.
     package var transaction: StoreTransaction {
         var transaction = StoreTransaction()
-        transaction.put(MonitorKeys.prefix, "magic", CephEncoder.encode(StoredText.monitorMagic))
-        transaction.put(MonitorKeys.prefix, "feature_set", CephEncoder.encode(CompatSet.monitorInitial))
+        transaction.put(.magic, CephEncoder.encode(StoredText.monitorMagic))
+        transaction.put(.featureSet, CephEncoder.encode(CompatSet.monitorInitial))
         var initial = monmap
         initial.epoch = 0
         transaction.put(
-            MonitorKeys.mkfs, "monmap",
+            .initialMonMap,
             CephEncoder.encode(initial, level: initial.level))
-        if let osdmap { transaction.put(MonitorKeys.mkfs, "osdmap", osdmap) }
-        if let keyring { transaction.put(MonitorKeys.mkfs, "keyring", keyring) }
+        if let osdmap { transaction.put(StorePrefix.mkfs, "osdmap", osdmap) }
+        if let keyring { transaction.put(.initialKeyring, keyring) }
         transaction.put(
-            MonitorKeys.prefix, "cluster_uuid", CephEncoder.encode(StoredText("\(monmap.fsid)\n")))
+            .clusterUUID, CephEncoder.encode(StoredText("\(monmap.fsid)\n")))
         return transaction
     }
 }
@@ -45,37 +46,37 @@ extension MonMap {
         try MonitorStartError.naming {
             let map = try newest(in: store)
             // ceph-mon saves a peer's monmap here before it restarts on the new addresses that the map gives it.
-            guard let learned = try saved("temp_newer_monmap", in: store), learned.epoch > map.epoch else {
+            guard let learned = try saved(.newerMonMap, in: store), learned.epoch > map.epoch else {
                 return map
             }
             return learned
         }
     }
 
-    private static func saved(_ key: String, in store: any KeyValueReader) throws -> MonMap? {
-        try store.value(of: StoreKey(MonitorKeys.sync, key)).map {
+    private static func saved(_ key: StoreKey, in store: any KeyValueReader) throws -> MonMap? {
+        try store.value(of: key).map {
             try CephDecoder.decode(MonMap.self, from: $0, named: "mon_sync/\(key)")
         }
     }
 
     private static func newest(in store: any KeyValueReader) throws -> MonMap {
-        if let value = try store.value(of: StoreKey(MonitorKeys.sync, "in_sync")), value.readableBytes > 0,
-            let backup = try saved("latest_monmap", in: store)
+        if let value = try store.value(of: .inSync), value.readableBytes > 0,
+            let backup = try saved(.monMapBeforeSync, in: store)
         {
             return backup
         }
-        if let latest = try store.version("monmap", "last_committed"), latest > 0 {
-            guard let value = try store.value(of: StoreKey("monmap", String(latest))) else {
+        if let latest = try store.version(.lastCommitted(StorePrefix.monMap)), latest > 0 {
+            guard let value = try store.value(of: StoreKey(StorePrefix.monMap, String(latest))) else {
                 throw MonitorStartError("monmap/\(latest), the last committed monmap, is not in the store")
             }
             return try CephDecoder.decode(MonMap.self, from: value, named: "monmap/\(latest)")
         }
-        if try store.value(of: StoreKey(MonitorKeys.sync, "force_sync")) != nil,
-            let backup = try saved("latest_monmap", in: store)
+        if try store.value(of: .forceSync) != nil,
+            let backup = try saved(.monMapBeforeSync, in: store)
         {
             return backup
         }
-        guard let value = try store.value(of: StoreKey(MonitorKeys.mkfs, "monmap")) else {
+        guard let value = try store.value(of: .initialMonMap) else {
             throw MonitorStartError("the store has neither a committed monmap nor one from --mkfs")
         }
         return try CephDecoder.decode(MonMap.self, from: value, named: "mkfs/monmap")

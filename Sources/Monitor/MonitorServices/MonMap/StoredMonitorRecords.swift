@@ -1,11 +1,12 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import Consensus
 import MonitorStore
 
 extension MonitorMetadata {
     /// `MONITOR_STORE_PREFIX`
-    package static let storeKey = StoreKey("monitor_store", "last_metadata")
+    package static let storeKey = StoreKey(StorePrefix.monitorStore, "last_metadata")
 
     /// The committed metadata of all monitors, by rank.
     package static func stored(in store: any KeyValueReader) throws -> MonitorMetadata {
@@ -18,6 +19,6 @@ extension StoreTransaction {
     /// Adds a random number by which reports of one cluster are recognized (`prepare_new_fingerprint`).
     package mutating func putNewFingerprint(from environment: any BasicEnvironment) {
         var random = EnvironmentRandom(environment)
-        put(MonitorKeys.prefix, "cluster_fingerprint", CephEncoder.encode(CephUUID.random(using: &random)))
+        put(.fingerprint, CephEncoder.encode(CephUUID.random(using: &random)))
     }
 }

@@ -5,9 +5,9 @@ import CephEncoding
 
 /// The `nvme-gw` commands.
 extension NVMeofService {
-    static let gatewayCommands: [Command] =
+    static let gatewayCommands: [Command<NVMeofService>] =
         [
-            .read("nvme-gw show") { (service: NVMeofService, call) in
+            .read("nvme-gw show") { service, call in
                 let key = try key(call)
                 let gateways = service.map.groups[key]?.gateways.values ?? []
                 // Gateways rebalance namespaces into one ANA group at a time, in rotation.
@@ -15,13 +15,13 @@ extension NVMeofService {
                 let next = gateways.isEmpty ? nil : gateways[turn].groupID &+ 1
                 return call.object { service.map.dump(key, rebalanced: next, to: &$0) }
             },
-            .read("nvme-gw listeners") { (service: NVMeofService, call) in
+            .read("nvme-gw listeners") { service, call in
                 let key = try key(call)
                 return call.object { service.map.dumpListeners(of: key, to: &$0) }
             },
         ] + changes
 
-    private static let changes: [Command] = [
+    private static let changes: [Command<NVMeofService>] = [
         change("nvme-gw create") { service, call, key in
             let name = try call.arguments.required("id")
             _ = try service.change(key) { try $0.create(name) }
@@ -47,7 +47,7 @@ extension NVMeofService {
             let location = try location(call)
             try service.change(key) { try $0.declareFound(location) }
         },
-        .write("nvme-gw set") { (service: NVMeofService, call) in
+        .write("nvme-gw set") { service, call in
             guard try call.arguments.string("var") == "beacon-diff" else {
                 return .reply(CommandReply(status: "command not permitted - illegal choice"))
             }
@@ -69,8 +69,8 @@ extension NVMeofService {
     private static func change(
         _ prefix: String,
         _ body: @escaping @Sendable (NVMeofService, CommandCall, GroupKey) throws -> Void
-    ) -> Command {
-        .write(prefix) { (service: NVMeofService, call) in
+    ) -> Command<NVMeofService> {
+        .write(prefix) { service, call in
             guard service.hasInitialState else {
                 throw CommandError(
                     .notSupported, "Not all monitors support NVMe-oF gateways; please upgrade first!")

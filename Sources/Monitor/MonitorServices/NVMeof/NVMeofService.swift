@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
 import Consensus
@@ -41,10 +42,10 @@ package final class NVMeofService: ServiceState, PaxosService {
 
     init(context: ServiceContext, osdMaps: any OSDBlocklist) {
         self.osdMaps = osdMaps
-        super.init(context: context, name: "nvmeofgw")
+        super.init(context: context, name: StorePrefix.gateways)
     }
 
-    package static var commands: [Command] { gatewayCommands }
+    package static var commands: [Command<NVMeofService>] { gatewayCommands }
 
     // MARK: State
 

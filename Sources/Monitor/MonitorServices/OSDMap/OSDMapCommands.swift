@@ -12,8 +12,8 @@ extension OSDMapCommands {
     /// - Parameter body: selects the data, and returns a closure that renders it on any thread.
     static func cachedRead(
         _ prefix: String, _ body: @escaping @Sendable (Self, CommandCall) throws -> ReplyCache.Writer
-    ) -> Command {
-        .reading(prefix) { (service: OSDMapService, call) in
+    ) -> Command<OSDMapService> {
+        .reading(prefix) { service, call in
             try service.replies.reply(call, from: service) { try body(Self(service: service), call) }
         }
     }

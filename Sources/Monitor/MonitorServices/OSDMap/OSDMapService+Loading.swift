@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import CephPlacement
 import Consensus
@@ -29,7 +30,7 @@ extension OSDMapService {
     /// none, the first incremental holds a full map.
     private func loadNewestFullMap() throws {
         metadataStore.forgetState()
-        let named = try number("full_latest")
+        let named = try number(StoreKeyName.fullLatest)
         if named >= firstCommitted, named > 0, named <= lastCommitted {
             guard let value = try history.fullMap(named) else {
                 throw MonitorStartError("osdmap/\(fullKey(named)), the latest full map, is not in the store")
@@ -49,7 +50,7 @@ extension OSDMapService {
     /// Updates `full_latest`. A ceph-mon leader commits the full map, but leaves that key to each monitor.
     private func noteNewestFullMap() throws {
         let newest = UInt64(committed.epoch)
-        guard try number("full_latest") < newest, try value(fullKey(newest)) != nil else { return }
+        guard try number(StoreKeyName.fullLatest) < newest, try value(fullKey(newest)) != nil else { return }
         var transaction = StoreTransaction()
         putLatestFull(newest, into: &transaction)
         context.emit(.writeLocally(transaction))

@@ -34,7 +34,7 @@ package final class OSDMapService: ServiceState, PaxosService {
 
     init(context: ServiceContext, _ dependencies: Dependencies) {
         self.dependencies = dependencies
-        super.init(context: context, name: "osdmap")
+        super.init(context: context, name: StorePrefix.osdMap)
     }
 
     // MARK: Components
@@ -61,7 +61,7 @@ package final class OSDMapService: ServiceState, PaxosService {
     package var policy: OSDStatePolicy { OSDStatePolicy(service: self) }
     var secretStore: OSDSecretStore { OSDSecretStore(service: self) }
 
-    package static var commands: [Command] {
+    package static var commands: [Command<OSDMapService>] {
         [
             OSDMapReadCommands.commands, PGMappingCommands.commands, OSDMetadataCommands.commands,
             OSDStateCommands.commands, OSDLifecycleCommands.commands, OSDFlagCommands.commands,

@@ -6,7 +6,7 @@ import NIOCore
 
 /// Queries that the manager has handled since luminous. Here they serve clusters whose OSDs report to the monitors.
 extension PGMapService {
-    static let pgCommands: [Command] = [
+    static let pgCommands: [Command<PGMapService>] = [
         query("pg stat") { service, call in
             let digest = service.map.digest
             return service.reply(call, plain: digest.onelineSummary) { formatter in
@@ -44,9 +44,9 @@ extension PGMapService {
     private static func query(
         _ prefix: String,
         _ body: @escaping @Sendable (PGMapService, CommandCall) throws -> CommandReply
-    ) -> Command {
+    ) -> Command<PGMapService> {
         .read(prefix) {
-            (service: PGMapService, call) in
+            service, call in
             guard service.hasStatistics else {
                 throw CommandError(
                     .again, "no OSD reports to the monitors: the active manager answers this command")

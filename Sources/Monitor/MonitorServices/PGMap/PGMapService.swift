@@ -21,10 +21,10 @@ package final class PGMapService: ServiceState, PaxosService {
 
     init(context: ServiceContext, osdMap: @escaping () -> OSDMap) {
         self.osdMap = osdMap
-        super.init(context: context, name: "pgmap")
+        super.init(context: context, name: StorePrefix.pgMap)
     }
 
-    package static var commands: [Command] { pgCommands }
+    package static var commands: [Command<PGMapService>] { pgCommands }
     /// The service has no initial state; the first report creates it.
     package var hasInitialState: Bool { false }
     package func shouldStashFull() -> Bool { false }

@@ -26,7 +26,7 @@ package final class Request {
     /// Receives the reply if the caller is in this process (the admin socket) instead of on a connection.
     package let localReply: ((MessageEnvelope) -> Void)?
     /// The parsed command, set once it has passed the access check.
-    package var command: (command: Command, arguments: CommandArguments)?
+    package var command: (command: any CommandEntry, arguments: CommandArguments)?
     /// The input of `auth import`, if another thread has parsed it.
     var keyring: Result<KeyRing, KeyRingError>?
     package private(set) var hasReply = false

@@ -164,16 +164,16 @@ struct LocalMonitor: Sendable {
         let stored = try StoredMonMap(in: store)
         (monMap, isNew) = (MemberList(stored.map), stored.version == nil)
         hasUnusedMonMap =
-            try store.value(of: StoreKey("monitor_store", "last_metadata")).map {
+            try store.value(of: StoreKey(StorePrefix.monitorStore, "last_metadata")).map {
                 try !isRunning && MonitorMetadata.decode(from: $0).isOlder(than: stored.map)
             } ?? false
         earlierMonMaps = try (0..<(stored.version ?? 0)).suffix(100).compactMap { version in
-            try store.value(of: StoreKey("monmap", "\(version)")).map {
+            try store.value(of: StoreKey(StorePrefix.monMap, "\(version)")).map {
                 MemberList(try MonMap.decode(from: $0))
             }
         }
         // A monitor with cipher settings prefers the key in its store, which a rotation has made newer than the keyring.
-        if stored.map.hasCiphers, let version = try store.version("auth", "last_committed") {
+        if stored.map.hasCiphers, let version = try store.version(.lastCommitted(StorePrefix.auth)) {
             key = try MapVersions(reader: store).auth(version).keys.secrets[AuthEntityName(.mon)]?.key ?? key
         }
         guard !isRunning else { return }

@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import Messenger
 import MonitorStore
@@ -50,7 +51,7 @@ package struct StoreBackup {
         let fsid = try? old.flatMap(Self.fsid)
         let result = try await StoreDownload.run(cluster, group, after: nil, callbacks: callbacks) { part in
             for case .put(let key, let value) in part.operations
-            where key.prefix == "monmap" && UInt64(key.key) != nil {
+            where key.prefix == StorePrefix.monMap && UInt64(key.key) != nil {
                 if let fsid, try MonMap.decode(from: value).fsid != fsid { throw otherCluster }
             }
             try writer.append(part)
@@ -61,9 +62,11 @@ package struct StoreBackup {
     }
 
     private static func fsid(of backup: BackupStore) throws -> CephUUID? {
-        guard let newest = try backup.value(of: StoreKey("monmap", "last_committed")) else { return nil }
+        guard let newest = try backup.value(of: .lastCommitted(StorePrefix.monMap)) else { return nil }
         let epoch = try CephDecoder.decode(UInt64.self, from: newest)
-        return try backup.value(of: StoreKey("monmap", "\(epoch)")).map { try MonMap.decode(from: $0).fsid }
+        return try backup.value(of: StoreKey(StorePrefix.monMap, "\(epoch)")).map {
+            try MonMap.decode(from: $0).fsid
+        }
     }
 
     private var otherCluster: InvalidRequest {
@@ -77,7 +80,7 @@ package struct StoreBackup {
     private func update(
         _ old: BackupStore, _ group: MultiThreadedEventLoopGroup
     ) async throws -> Outcome? {
-        let known = max(1, try old.version("paxos", "last_committed") ?? 0)
+        let known = max(1, try old.version(.lastCommitted(StorePrefix.paxos)) ?? 0)
         var writer: BackupWriter?
         var last = known
         // The last known commit is fetched again, to verify that the cluster's history continues the backup's.

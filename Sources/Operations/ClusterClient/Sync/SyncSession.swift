@@ -1,5 +1,6 @@
 import CephAuth
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
 import ClusterArchive
@@ -163,7 +164,7 @@ package final class SyncSession {
         guard chunk.chunk.readableBytes > 0 else { return nil }
         let transaction = try CephDecoder.decode(StoreTransaction.self, from: chunk.chunk, named: "chunk")
         result.bytes += chunk.chunk.readableBytes
-        for case .put(let key, let value) in transaction.operations where key.prefix == "paxos" {
+        for case .put(let key, let value) in transaction.operations where key.prefix == StorePrefix.paxos {
             // A full copy can contain an uncommitted proposal, which must not replace the committed value.
             guard let version = UInt64(key.key), version > result.version, version <= chunk.lastCommitted,
                 later[version] == nil

@@ -45,28 +45,29 @@ package struct ExportedState {
     package func makeStore() throws -> any KeyValueReader {
         let level = monMap.level
         var changes = MonitorMkfs(monmap: monMap, keyring: nil).transaction
-        changes.put("monitor", "joined", version: 1)
-        changes.putOnly("monmap", monMap.epoch, monMap.encoded(level: level))
-        changes.putOnly("osdmap", osdMap.epoch, osdMapBytes, isFull: true)
+        changes.put(.joined, version: 1)
+        changes.putOnly(StorePrefix.monMap, monMap.epoch, monMap.encoded(level: level))
+        changes.putOnly(StorePrefix.osdMap, osdMap.epoch, osdMapBytes, isFull: true)
         // A monitor requires the incremental of its newest epoch, but never applies it.
         let incremental = OSDMap.Incremental(epoch: osdMap.epoch, fsid: osdMap.fsid)
         changes.put(
-            "osdmap", UInt64(osdMap.epoch),
+            StorePrefix.osdMap, UInt64(osdMap.epoch),
             incremental.encodedWithCRC(features: osdMap.encodingFeatures).bytes)
-        changes.put("osd_pg_creating", "creating", creatingPGs.encoded(level: level))
-        if let fsMap { changes.putOnly("mdsmap", fsMap.epoch, fsMap.encoded(level: level)) }
-        if let mgrMap { changes.putOnly("mgr", mgrMap.epoch, mgrMap.encoded(level: level)) }
+        changes.put(StorePrefix.creatingPGs, "creating", creatingPGs.encoded(level: level))
+        if let fsMap { changes.putOnly(StorePrefix.mdsMap, fsMap.epoch, fsMap.encoded(level: level)) }
+        if let mgrMap { changes.putOnly(StorePrefix.mgr, mgrMap.epoch, mgrMap.encoded(level: level)) }
         let statistics = MgrStat(digest: digest, serviceMap: ServiceMap().encoded(level: level))
-        changes.putOnly("mgrstat", 1, CephEncoder.encode(statistics, level: level))
+        changes.putOnly(StorePrefix.mgrStat, 1, CephEncoder.encode(statistics, level: level))
         let auth = AuthFull(
             maxGlobalID: AuthFull.firstGlobalID, keys: KeyServerData(version: 1, secrets: keys.keys))
-        changes.putOnly("auth", 1, CephEncoder.encode(auth, level: level), isFull: true)
-        changes.put("auth", 1, CephEncoder.encode(AuthVersion(), level: level))
+        changes.putOnly(StorePrefix.auth, 1, CephEncoder.encode(auth, level: level), isFull: true)
+        changes.put(StorePrefix.auth, 1, CephEncoder.encode(AuthVersion(), level: level))
         for (key, value) in configKeys.sorted(by: { $0.key < $1.key }) {
-            changes.put(StoredValues.userPrefix, key, ByteBuffer(cephText: value))
+            changes.put(StorePrefix.configKeys, key, ByteBuffer(cephText: value))
         }
         for (osd, name) in objectStores {
-            changes.put("osd_metadata", "\(osd)", DaemonMetadata(["osd_objectstore": name]).encoded())
+            changes.put(
+                StorePrefix.osdMetadata, "\(osd)", DaemonMetadata(["osd_objectstore": name]).encoded())
         }
         let store = MemoryStore()
         try store.apply(changes)
@@ -89,9 +90,9 @@ extension StoreTransaction {
         _ service: String, _ epoch: UInt32, _ value: ByteBuffer, isFull: Bool = false
     ) {
         let version = UInt64(epoch)
-        put(service, isFull ? "full_\(version)" : "\(version)", value)
-        if isFull { put(service, "full_latest", version: version) }
-        put(service, "first_committed", version: version)
-        put(service, "last_committed", version: version)
+        put(service, isFull ? StoreKeyName.full(version) : "\(version)", value)
+        if isFull { put(.fullLatest(service), version: version) }
+        put(.firstCommitted(service), version: version)
+        put(.lastCommitted(service), version: version)
     }
 }

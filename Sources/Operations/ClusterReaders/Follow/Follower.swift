@@ -214,7 +214,8 @@ package final class Follower {
 
     private static func latestStamp(inPaxosValuesOf part: StoreTransaction) -> UTime? {
         part.operations.compactMap { operation -> UTime? in
-            guard case .put(let key, let value) = operation, key.prefix == "paxos", UInt64(key.key) != nil
+            guard case .put(let key, let value) = operation, key.prefix == StorePrefix.paxos,
+                UInt64(key.key) != nil
             else {
                 return nil
             }
@@ -239,7 +240,7 @@ package final class Follower {
     /// Takes monitor addresses from a committed monmap, because the configured addresses become outdated.
     private func learnAddresses(from commit: StoreTransaction) {
         for case .put(let key, let value) in commit.operations
-        where key.prefix == "monmap" && UInt64(key.key) != nil {
+        where key.prefix == StorePrefix.monMap && UInt64(key.key) != nil {
             guard let map = try? MonMap.decode(from: value) else { continue }
             let members = map.ranks.compactMap { map.monitors[$0]?.publicAddresses }
             monitors = members + monitors.filter { !members.contains($0) }
@@ -250,12 +251,12 @@ package final class Follower {
     private func learnAddresses() {
         guard !hasReadArchivedAddresses,
             let state = try? Archive(path: writer.path, secret: secret).state(at: nil),
-            let version = try? state.store.version("monmap", "last_committed"),
-            let value = try? state.store.value(of: StoreKey("monmap", "\(version)"))
+            let version = try? state.store.version(.lastCommitted(StorePrefix.monMap)),
+            let value = try? state.store.value(of: StoreKey(StorePrefix.monMap, "\(version)"))
         else { return }
         hasReadArchivedAddresses = true
         var change = StoreTransaction()
-        change.put("monmap", version, value)
+        change.put(StorePrefix.monMap, version, value)
         learnAddresses(from: change)
     }
 

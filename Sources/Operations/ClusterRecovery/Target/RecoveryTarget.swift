@@ -1,3 +1,4 @@
+import CephCommon
 import FoundationEssentials
 import MonitorStore
 import StoreAnalysis
@@ -51,7 +52,10 @@ package struct RecoveryTarget {
                 .inUse, "cannot undo the recovery of \(path): in use by \(holder); stop the monitor first")
         }
         let store = try SnapshotStore(path: directory.database)
-        guard try store.version("paxos", "first_committed") == store.version("paxos", "last_committed") else {
+        guard
+            try store.version(.firstCommitted(StorePrefix.paxos))
+                == store.version(.lastCommitted(StorePrefix.paxos))
+        else {
             throw RecoveryError(
                 .refused,
                 "cannot undo the recovery of \(path): the new monitor has committed changes that OSDs may have received. "

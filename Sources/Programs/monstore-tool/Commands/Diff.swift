@@ -75,7 +75,7 @@ struct Diff: ParsableCommand {
         }
         let reader = try ArchiveOptions.open(store.path, at: time)
         let service = map == "crushmap" ? "osdmap" : map
-        return try tree(reader.version(service, "last_committed") ?? 0, in: MapVersions(reader: reader))
+        return try tree(reader.version(.lastCommitted(service)) ?? 0, in: MapVersions(reader: reader))
     }
 
     private func tree(_ version: UInt64, in versions: MapVersions) throws -> ValueTree {

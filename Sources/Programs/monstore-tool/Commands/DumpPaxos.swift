@@ -60,8 +60,9 @@ struct DumpPaxos: ParsableCommand {
 
     private func noteMissingVersions(in reader: any KeyValueReader) throws {
         guard let asked = start ?? (end == .max ? nil : end),
-            let first = try reader.version("paxos", "first_committed"),
-            let newest = try reader.version("paxos", "last_committed"), asked < first || start ?? 0 > newest
+            let first = try reader.version(.firstCommitted(StorePrefix.paxos)),
+            let newest = try reader.version(.lastCommitted(StorePrefix.paxos)),
+            asked < first || start ?? 0 > newest
         else { return }
         Terminal.note(
             "version \(asked) \(asked < first ? "has been trimmed" : "is not committed"): the log has versions \(first) to "
@@ -97,13 +98,14 @@ struct DumpPaxos: ParsableCommand {
     private func forEachVersion(
         of reader: any KeyValueReader, _ body: (UInt64, StoreTransaction) throws -> Void
     ) throws -> UInt64 {
-        var (version, end) = (try start ?? reader.version("paxos", "first_committed") ?? 0, end)
+        var (version, end) = (try start ?? reader.version(.firstCommitted(StorePrefix.paxos)) ?? 0, end)
         if let last {
-            end = min(end, try reader.version("paxos", "last_committed") ?? 0)
+            end = min(end, try reader.version(.lastCommitted(StorePrefix.paxos)) ?? 0)
             version = max(version, 1, end - min(end, last - 1))
         }
         while version <= end {
-            guard let value = try reader.value(of: StoreKey("paxos", "\(version)")), value.readableBytes > 0
+            guard let value = try reader.value(of: StoreKey(StorePrefix.paxos, "\(version)")),
+                value.readableBytes > 0
             else { break }
             let stored = try CephDecoder.decode(
                 StoreTransaction.self, from: value, named: "paxos/\(version)")

@@ -56,12 +56,12 @@ struct Get: ParsableCommand {
     private func getMap(_ name: String, from reader: any KeyValueReader) throws {
         if name == "pgmap" { return try getStatistics(from: reader) }
         let service = name == "crushmap" ? "osdmap" : name
-        guard let version = try version ?? reader.version(service, "last_committed") else {
+        guard let version = try version ?? reader.version(.lastCommitted(service)) else {
             throw ToolError.notFound(
                 "no map named \(name) in the store; expected monmap, osdmap, crushmap, mdsmap, "
                     + "pgmap or mgr. To read a key, use `get PREFIX KEY`")
         }
-        let key = service == "osdmap" ? "full_\(version)" : "\(version)"
+        let key = service == "osdmap" ? StoreKeyName.full(version) : "\(version)"
         guard let value = try reader.value(of: StoreKey(service, key)) else {
             throw ToolError.notFound(
                 "\(name) version \(version) not found: key \(service)/\(key) does not exist")
@@ -71,9 +71,9 @@ struct Get: ParsableCommand {
 
     /// Up to jewel, the `pgmap` service has a report for each PG. Since luminous, `mgrstat` has the manager's digest of them.
     private func getStatistics(from reader: any KeyValueReader) throws {
-        let isDigest = try reader.version("mgrstat", "last_committed") != nil
+        let isDigest = try reader.version(.lastCommitted(StorePrefix.mgrStat)) != nil
         let service = isDigest ? "mgrstat" : "pgmap"
-        guard let newest = try reader.version(service, "last_committed"),
+        guard let newest = try reader.version(.lastCommitted(service)),
             let value = try reader.value(of: StoreKey(service, "\(version ?? newest)"))
         else {
             throw ToolError.notFound(

@@ -93,7 +93,7 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
         let present = try SnapshotStore(path: directory.database)
         for path in StoreExchange.kept(of: directory, reason: "monmap").reversed() {
             guard let kept = try? SnapshotStore(path: path), let earlier = try? StoredMonMap(in: kept),
-                try StoreComparison.agree(present, kept, outside: ["monmap", "mkfs"])
+                try StoreComparison.agree(present, kept, outside: [StorePrefix.monMap, StorePrefix.mkfs])
             else { break }
             map = earlier.map
         }
@@ -253,11 +253,11 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
 
     /// No OSD starts on a host that has no address in these networks.
     private func networkSteps(_ store: SnapshotStore) throws -> [String] {
-        try store.keys(of: StoredValues.userPrefix).filter { $0.hasPrefix(ConfigMap.keyPrefix) }.compactMap {
+        try store.keys(of: StorePrefix.configKeys).filter { $0.hasPrefix(ConfigMap.keyPrefix) }.compactMap {
             key in
             let (who, name) = ConfigMap.parseKey(String(key.dropFirst(ConfigMap.keyPrefix.count)))
             guard ["public_network", "cluster_network"].contains(name),
-                let value = try store.value(of: StoreKey(StoredValues.userPrefix, key))
+                let value = try store.value(of: StoreKey(StorePrefix.configKeys, key))
             else { return nil }
             return
                 "\(name) is still \(value.cephText); if that has changed, OSDs start only after: ceph config set \(Escape.shellWord(who)) \(name) SUBNET"
@@ -267,7 +267,7 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
     /// Stops an undo that would roll back osdmaps which OSDs may already have received.
     private func refuseOlderMaps(_ kept: String, _ directory: MonitorDirectory) throws {
         func newest(_ path: String) -> UInt64? {
-            do { return try SnapshotStore(path: path).version("osdmap", "last_committed") } catch {
+            do { return try SnapshotStore(path: path).version(.lastCommitted(StorePrefix.osdMap)) } catch {
                 Terminal.note("cannot check whether the undo rolls back osdmaps: \(error)")
                 return nil
             }
@@ -287,7 +287,7 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
         let isOnlyTheChange =
             (try? StoreComparison.agree(
                 SnapshotStore(path: directory.database), SnapshotStore(path: kept),
-                outside: ["monmap", "mkfs"])) ?? false
+                outside: [StorePrefix.monMap, StorePrefix.mkfs])) ?? false
         let replaced = try StoreExchange.putBack(kept, in: directory)
         Terminal.print("restored \(directory.database) to its state before the last monmap change")
         if isOnlyTheChange {

@@ -18,8 +18,8 @@ struct ShowVersions: ParsableCommand {
     func run() throws {
         let service = mapType ?? service ?? ""
         let reader = try store.openForReading()
-        let first = try reader.version(service, "first_committed") ?? 0
-        let last = try reader.version(service, "last_committed") ?? 0
+        let first = try reader.version(.firstCommitted(service)) ?? 0
+        let last = try reader.version(.lastCommitted(service)) ?? 0
         var output = Output()
         if let style = format.style {
             try FormatOption.write(style, to: &output) { formatter in

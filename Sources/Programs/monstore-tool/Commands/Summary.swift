@@ -134,8 +134,8 @@ struct PrefixSummary: CephDumpable {
             return true
         }
         for index in summaries.indices {
-            summaries[index].firstCommitted = try? reader.version(summaries[index].prefix, "first_committed")
-            summaries[index].lastCommitted = try? reader.version(summaries[index].prefix, "last_committed")
+            summaries[index].firstCommitted = try? reader.version(.firstCommitted(summaries[index].prefix))
+            summaries[index].lastCommitted = try? reader.version(.lastCommitted(summaries[index].prefix))
         }
         return summaries
     }

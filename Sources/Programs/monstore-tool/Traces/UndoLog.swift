@@ -76,9 +76,9 @@ struct UndoLog: ~Copyable {
         func restore(_ key: StoreKey) throws {
             guard seen.insert(key).inserted else { return }
             if let old = try database.value(of: key) {
-                result.put(key.prefix, key.key, old)
+                result.put(key, old)
             } else {
-                result.erase(key.prefix, key.key)
+                result.erase(key)
             }
         }
         for operation in transaction.operations {

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CephCommon
 import ClusterRecovery
 import StoreAnalysis
 import SystemSupport
@@ -29,7 +30,9 @@ struct BlameCommand: ParsableCommand {
         if store.isArchive {
             // The Paxos log repeats the other prefixes, and no command causes statistics.
             let (archive, state) = try ArchiveOptions.state(of: store.path)
-            let (reader, order) = try archive.ancestry(of: state, without: ["paxos", "mgrstat"]) {
+            let (reader, order) = try archive.ancestry(
+                of: state, without: [StorePrefix.paxos, StorePrefix.mgrStat]
+            ) {
                 Terminal.note("\($0); changes in the unreadable part are not considered")
             }
             return try Blame(subject, in: reader, order: order)

@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import MonitorStore
 
@@ -11,7 +12,7 @@ final class AuditTrail {
 
     init(_ reader: any KeyValueReader) throws {
         self.reader = reader
-        versions = try reader.storedVersions(of: "logm")
+        versions = try reader.storedVersions(of: StorePrefix.log)
     }
 
     /// The time of the oldest log entry in the store; nil if there is none.
@@ -52,7 +53,9 @@ final class AuditTrail {
     private func entries(_ version: UInt64) -> [LogEntry] {
         if let known = read[version] { return known }
         if read.count > 500 { read.removeAll() }
-        let value = (try? reader.value(of: "logm", version)).flatMap { try? LogVersion.decode(from: $0) }
+        let value = (try? reader.value(of: StorePrefix.log, version)).flatMap {
+            try? LogVersion.decode(from: $0)
+        }
         read[version] = value?.entries ?? []
         return value?.entries ?? []
     }

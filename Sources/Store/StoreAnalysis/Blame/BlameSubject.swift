@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 
 /// The object of a `blame` query, such as a pool or an option.
@@ -46,12 +47,12 @@ package struct BlameSubject: Hashable, Sendable {
     /// The Paxos service that stores the subject.
     var service: String {
         switch kind {
-        case .pool, .flag, .crush, .rule, .profile, .osd: "osdmap"
-        case .config: "config"
-        case .configKey: "kv"
-        case .auth: "auth"
-        case .fs: "mdsmap"
-        case .module: "mgr"
+        case .pool, .flag, .crush, .rule, .profile, .osd: StorePrefix.osdMap
+        case .config: StorePrefix.config
+        case .configKey: StorePrefix.keyValues
+        case .auth: StorePrefix.auth
+        case .fs: StorePrefix.mdsMap
+        case .module: StorePrefix.mgr
         }
     }
 }

@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephPlacement
 import MonitorStore
@@ -14,7 +15,7 @@ struct BlameVersions {
 
     init(_ subject: BlameSubject, _ reader: any KeyValueReader) throws {
         (self.subject, self.reader) = (subject, reader)
-        newest = subject.service == "osdmap" ? try ClusterState(reader).osdMap : OSDMap()
+        newest = subject.service == StorePrefix.osdMap ? try ClusterState(reader).osdMap : OSDMap()
         if subject.kind == .pool {
             pools = Set(newest.poolNames.filter { $0.value == subject.name }.keys)
             if pools.isEmpty { pools = try formerPools() }
@@ -43,7 +44,9 @@ struct BlameVersions {
         case .pool, .flag, .crush, .rule, .profile, .osd: return try touch(incremental(version))
         case .config: return try configTouch(version)
         case .configKey:
-            let changes = try KeyValueVersion.decode(from: try reader.value(of: "kv", version)).changes
+            let changes = try KeyValueVersion.decode(
+                from: try reader.value(of: StorePrefix.keyValues, version)
+            ).changes
             guard let value = changes[subject.name] else { return nil }
             let text = value.map { counted($0.readableBytes, "byte") }
             return BlameTouch(
@@ -51,7 +54,8 @@ struct BlameVersions {
                 isFullState: false,
                 isChange: true)
         case .auth:
-            for change in try AuthVersion.decode(from: try reader.value(of: "auth", version)).changes
+            for change in try AuthVersion.decode(from: try reader.value(of: StorePrefix.auth, version))
+                .changes
                 .reversed()
             {
                 guard case .authData(AuthMonitorIncremental.cephx, let data) = change else { continue }
@@ -82,7 +86,7 @@ struct BlameVersions {
     }
 
     private func incremental(_ version: UInt64) throws -> OSDMap.Incremental {
-        try OSDMap.Incremental.decode(from: try reader.value(of: "osdmap", version))
+        try OSDMap.Incremental.decode(from: try reader.value(of: StorePrefix.osdMap, version))
     }
 
     private static func parts(_ auth: EntityAuth) -> [String: String] {

@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import MonitorStore
 
@@ -92,7 +93,7 @@ package struct Blame {
             from: UTime(seconds: time.seconds &- min(before, time.seconds), nanoseconds: time.nanoseconds),
             to: UTime(seconds: time.seconds &+ after, nanoseconds: time.nanoseconds)
         ).filter { command in
-            let line = order.position(of: "logm", command.version)
+            let line = order.position(of: StorePrefix.log, command.version)
             return line == 0 || position == 0 || line > position
         }
         let matcher = CommandMatcher(subject, change)

@@ -1,10 +1,11 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import MonitorStore
 
 /// Entities, their capabilities, and the rotation of keys. The keys themselves are never shown.
 struct AuthHistory: ServiceHistory {
-    let service = "auth"
+    let service = StorePrefix.auth
     let reader: any KeyValueReader
     private var state = AuthFull()
     /// Whether `state` has every entity. It does not if the first versions have been trimmed.
@@ -41,7 +42,7 @@ struct AuthHistory: ServiceHistory {
 
     private mutating func adoptFull(_ version: UInt64) {
         isComplete = false
-        guard let value = try? reader.value(of: StoreKey(service, "full_\(version)")),
+        guard let value = try? reader.value(of: .full(service, version)),
             let full = try? AuthFull.decode(from: value)
         else { return }
         state = full

@@ -9,7 +9,8 @@ extension CrushMap {
         return itemNames[item].map { "\(type) '\($0)'" } ?? "\(type) \(item)"
     }
 
-    func compare(with old: CrushMap, _ list: inout ChangeList) {
+    /// One line for each difference from an older map.
+    func changes(since old: CrushMap) -> [String] {
         var changes = ChangeList()
         compareItems(old, &changes)
         compareRules(old, &changes)
@@ -20,7 +21,7 @@ extension CrushMap {
         for (_, name) in types.added where !old.typeNames.isEmpty { changes.add("type '\(name)' added") }
         for (_, name) in types.removed { changes.add("type '\(name)' removed") }
         if changes.isEmpty { changes.add("changed in its inner form") }
-        list.add(changes.lines.map { "crush: \($0)" })
+        return changes.lines
     }
 
     /// The buckets of an item, with its weight in each. Class trees follow the main one and are left out.

@@ -25,7 +25,9 @@ package struct HistoryEvent: Sendable, Hashable {
     }
 
     /// Maps have epochs, everything else has versions.
-    private static let epochs: Set<String> = ["osdmap", "monmap", "mdsmap", "mgr", "nvmeofgw"]
+    private static let epochs: Set<String> = [
+        StorePrefix.osdMap, StorePrefix.monMap, StorePrefix.mdsMap, StorePrefix.mgr, StorePrefix.gateways,
+    ]
 
     /// `2026-11-21T07:50:03.123456+0000`, with a `~` in front where it is estimated.
     package var timeText: String {

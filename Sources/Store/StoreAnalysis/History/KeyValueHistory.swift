@@ -1,12 +1,13 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
 
 /// The central configuration, whose history is among the stored keys (``ConfigChangeSet``).
 struct ConfigHistory: ServiceHistory {
-    static let prefix = "mon_config_key"
-    let service = "config"
+    static let prefix = StorePrefix.configKeys
+    let service = StorePrefix.config
     let reader: any KeyValueReader
 
     func versions() throws -> [UInt64] {
@@ -71,7 +72,7 @@ struct ConfigHistory: ServiceHistory {
 /// Changes of stored keys, as 16.2 records them. Values may be secrets of users and modules, so only their
 /// sizes are shown.
 struct KeyValueHistory: ServiceHistory {
-    let service = "kv"
+    let service = StorePrefix.keyValues
     let reader: any KeyValueReader
 
     func versions() throws -> [UInt64] { try reader.storedVersions(of: service) }

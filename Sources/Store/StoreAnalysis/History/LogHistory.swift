@@ -1,9 +1,10 @@
 import CephCluster
+import CephCommon
 import MonitorStore
 
 /// The lines of the cluster log, each at its own time.
 struct LogHistory: ServiceHistory {
-    let service = "logm"
+    let service = StorePrefix.log
     let reader: any KeyValueReader
     var choice = LogChoice()
 
@@ -44,7 +45,7 @@ package struct LogChoice: Sendable {
 
     /// Applies the filter to an already formatted event, `[INF] audit from=…`. Events of other services always pass.
     package func includes(_ event: HistoryEvent) -> Bool {
-        guard event.service == "logm", let line = event.changes.first else { return true }
+        guard event.service == StorePrefix.log, let line = event.changes.first else { return true }
         let priorities: [ClogType] = [.debug, .info, .security, .warn, .error]
         let priority = priorities.first { line.hasPrefix("\($0) ") }
         guard hasAudit || !line.contains("] \(LogChannel.audit) ") else { return false }

@@ -17,17 +17,20 @@ package struct MapVersions {
     package init(reader: any KeyValueReader) { self.reader = reader }
 
     /// The names of the available maps.
-    package static let maps = ["monmap", "osdmap", "mdsmap", "mgr", "auth", "crushmap", "nvmeofgw"]
+    package static let maps = [
+        StorePrefix.monMap, StorePrefix.osdMap, StorePrefix.mdsMap, StorePrefix.mgr, StorePrefix.auth,
+        "crushmap", StorePrefix.gateways,
+    ]
 
     package func map(_ name: String, version: UInt64) throws -> any CephRecord & CephDumpable {
         switch name {
-        case "monmap": try MonMap.decode(from: try reader.value(of: name, version))
-        case "mdsmap": try FSMap.decode(from: try reader.value(of: name, version))
-        case "mgr": try MgrMap.decode(from: try reader.value(of: name, version))
-        case "nvmeofgw": try NVMeofMap.decode(from: try reader.value(of: name, version))
-        case "osdmap": try osdMap(version)
+        case StorePrefix.monMap: try MonMap.decode(from: try reader.value(of: name, version))
+        case StorePrefix.mdsMap: try FSMap.decode(from: try reader.value(of: name, version))
+        case StorePrefix.mgr: try MgrMap.decode(from: try reader.value(of: name, version))
+        case StorePrefix.gateways: try NVMeofMap.decode(from: try reader.value(of: name, version))
+        case StorePrefix.osdMap: try osdMap(version)
         case "crushmap": try osdMap(version).crush
-        case "auth": try auth(version)
+        case StorePrefix.auth: try auth(version)
         default:
             throw MapVersionError("unknown map '\(name)'; choose from: \(Self.maps.joined(separator: ", "))")
         }
@@ -35,23 +38,24 @@ package struct MapVersions {
 
     package func osdMap(_ epoch: UInt64) throws -> OSDMap {
         try rebuilt(
-            "osdmap", epoch, empty: OSDMap(),
+            StorePrefix.osdMap, epoch, empty: OSDMap(),
             apply: { map, epoch in
-                try map.apply(try OSDMap.Incremental.decode(from: try reader.value(of: "osdmap", epoch)))
+                try map.apply(
+                    try OSDMap.Incremental.decode(from: try reader.value(of: StorePrefix.osdMap, epoch)))
             })
     }
 
     package func auth(_ version: UInt64) throws -> AuthFull {
         try rebuilt(
-            "auth", version, empty: AuthFull(),
+            StorePrefix.auth, version, empty: AuthFull(),
             apply: { full, version in
-                try full.apply(try AuthVersion.decode(from: try reader.value(of: "auth", version)))
+                try full.apply(try AuthVersion.decode(from: try reader.value(of: StorePrefix.auth, version)))
             })
     }
 
     /// The stored full map of a version, if it can be read.
     private func full<Map: CephRecord>(_ service: String, _ version: UInt64) -> Map? {
-        (try? reader.value(of: StoreKey(service, "full_\(version)"))).flatMap { try? Map.decode(from: $0) }
+        (try? reader.value(of: .full(service, version))).flatMap { try? Map.decode(from: $0) }
     }
 
     private func rebuilt<Map: CephRecord>(

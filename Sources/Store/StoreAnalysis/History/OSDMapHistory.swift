@@ -5,7 +5,7 @@ import MonitorStore
 
 /// The OSD map, epoch by epoch. Epochs are built from incrementals; if one is missing, the full map is used instead.
 struct OSDMapHistory: ServiceHistory {
-    let service = "osdmap"
+    let service = StorePrefix.osdMap
     let reader: any KeyValueReader
     private var map = OSDMap()
     /// Whether `map` is a map that the cluster had.
@@ -41,7 +41,7 @@ struct OSDMapHistory: ServiceHistory {
 
     @discardableResult
     private mutating func adoptFull(_ epoch: UInt64) -> Bool {
-        guard let value = try? reader.value(of: StoreKey(service, "full_\(epoch)")),
+        guard let value = try? reader.value(of: .full(service, epoch)),
             let full = try? OSDMap.decode(from: value)
         else { return false }
         map = full
@@ -75,7 +75,7 @@ extension OSDMap {
         comparePools(old, &list)
         compareOSDs(old, &list)
         compareSettings(old, &list)
-        if crush != old.crush { crush.compare(with: old.crush, &list) }
+        if crush != old.crush { list.add(crush.changes(since: old.crush).map { "crush: \($0)" }) }
         comparePlacement(old, &list)
         compareBlocklists(old, &list)
         compareSnaps(old, &list)

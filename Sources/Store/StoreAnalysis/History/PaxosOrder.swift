@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephPlacement
 import MonitorStore
@@ -17,11 +18,11 @@ package struct PaxosOrder: Sendable {
     package init() {}
 
     package init(reader: some KeyValueReader) throws {
-        let last = try? reader.version("paxos", "last_committed")
-        for position in try reader.storedVersions(of: "paxos") {
+        let last = try? reader.version(.lastCommitted(StorePrefix.paxos))
+        for position in try reader.storedVersions(of: StorePrefix.paxos) {
             if let last, position > last { break }
             // An unreadable value only leaves a gap in the order.
-            guard let value = try? reader.value(of: "paxos", position),
+            guard let value = try? reader.value(of: StorePrefix.paxos, position),
                 let transaction = try? StoreTransaction.decode(from: value)
             else { continue }
             add(transaction, at: position)
@@ -69,10 +70,10 @@ package struct PaxosOrder: Sendable {
 
     private mutating func add(_ key: StoreKey, at position: UInt64) {
         if let version = UInt64(key.key) {
-            if key.prefix != "paxos" { positions[key.prefix, default: [:]][version] = position }
+            if key.prefix != StorePrefix.paxos { positions[key.prefix, default: [:]][version] = position }
         } else if key.prefix == ConfigHistory.prefix, let version = ConfigHistory.version(inKey: key.key) {
             // The configuration's versions have no values, only a history among the stored keys.
-            positions["config", default: [:]][version] = position
+            positions[StorePrefix.config, default: [:]][version] = position
         }
     }
 
@@ -98,8 +99,8 @@ package struct PaxosOrder: Sendable {
     /// The time of a version, for services that record it in every version.
     private static func stamp(of service: String, _ value: ByteBuffer) -> UTime? {
         switch service {
-        case "osdmap": try? OSDMap.Incremental.decode(from: value).modified
-        case "logm": (try? LogVersion.decode(from: value))?.entries.map(\.stamp).max()
+        case StorePrefix.osdMap: try? OSDMap.Incremental.decode(from: value).modified
+        case StorePrefix.log: (try? LogVersion.decode(from: value))?.entries.map(\.stamp).max()
         default: nil
         }
     }

@@ -8,11 +8,12 @@ import MonitorStore
 package struct StoreHistory {
     /// Services with a history, in the order in which events of the same time are shown.
     package static let services = [
-        "monmap", "osdmap", "mdsmap", "mgr", "mgrstat", "auth", "config", "kv", "nvmeofgw", "logm",
+        StorePrefix.monMap, StorePrefix.osdMap, StorePrefix.mdsMap, StorePrefix.mgr, StorePrefix.mgrStat,
+        StorePrefix.auth, StorePrefix.config, StorePrefix.keyValues, StorePrefix.gateways, StorePrefix.log,
     ]
     /// The services that are shown by default. `mgrstat` is left out because it has a version every few
     /// seconds.
-    package static let usualServices = services.filter { $0 != "mgrstat" }
+    package static let usualServices = services.filter { $0 != StorePrefix.mgrStat }
 
     private let sources: [HistorySource]
 
@@ -77,16 +78,16 @@ package struct StoreHistory {
         of service: String, in reader: any KeyValueReader, _ log: LogChoice
     ) -> (any ServiceHistory)? {
         switch service {
-        case "monmap": FullMapHistory<MonMap>(service: service, reader: reader)
-        case "mdsmap": FullMapHistory<FSMap>(service: service, reader: reader)
-        case "mgr": FullMapHistory<MgrMap>(service: service, reader: reader)
-        case "mgrstat": FullMapHistory<MgrStat>(service: service, reader: reader)
-        case "nvmeofgw": FullMapHistory<NVMeofMap>(service: service, reader: reader)
-        case "osdmap": OSDMapHistory(reader: reader)
-        case "auth": AuthHistory(reader: reader)
-        case "config": ConfigHistory(reader: reader)
-        case "kv": KeyValueHistory(reader: reader)
-        case "logm": LogHistory(reader: reader, choice: log)
+        case StorePrefix.monMap: FullMapHistory<MonMap>(service: service, reader: reader)
+        case StorePrefix.mdsMap: FullMapHistory<FSMap>(service: service, reader: reader)
+        case StorePrefix.mgr: FullMapHistory<MgrMap>(service: service, reader: reader)
+        case StorePrefix.mgrStat: FullMapHistory<MgrStat>(service: service, reader: reader)
+        case StorePrefix.gateways: FullMapHistory<NVMeofMap>(service: service, reader: reader)
+        case StorePrefix.osdMap: OSDMapHistory(reader: reader)
+        case StorePrefix.auth: AuthHistory(reader: reader)
+        case StorePrefix.config: ConfigHistory(reader: reader)
+        case StorePrefix.keyValues: KeyValueHistory(reader: reader)
+        case StorePrefix.log: LogHistory(reader: reader, choice: log)
         default: nil
         }
     }

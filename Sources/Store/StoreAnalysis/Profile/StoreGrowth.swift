@@ -24,9 +24,10 @@ package struct StoreGrowth {
         findDeadSpace(live: live, onDisk: onDisk)
         findOldMaps()
         findLoudDaemons(
-            share: live == 0 ? 0 : Double(sizes["logm"] ?? 0) / Double(live), bytes: sizes["logm"] ?? 0)
-        findLargeKeys(bytes: sizes["mon_config_key"] ?? 0, live: live)
-        findLargeChanges(bytes: sizes["paxos"] ?? 0, live: live)
+            share: live == 0 ? 0 : Double(sizes[StorePrefix.log] ?? 0) / Double(live),
+            bytes: sizes[StorePrefix.log] ?? 0)
+        findLargeKeys(bytes: sizes[StorePrefix.configKeys] ?? 0, live: live)
+        findLargeChanges(bytes: sizes[StorePrefix.paxos] ?? 0, live: live)
     }
 
     private mutating func findDeadSpace(live: UInt64, onDisk: UInt64) {
@@ -43,12 +44,12 @@ package struct StoreGrowth {
             ))
     }
 
-    private func number(_ prefix: String, _ key: String) -> UInt64? {
-        (try? reader.version(prefix, key)) ?? nil
+    private func number(_ key: StoreKey) -> UInt64? {
+        (try? reader.version(key)) ?? nil
     }
 
-    private func record<R: CephCodable>(_ prefix: String, _ key: String, as type: R.Type) -> R? {
-        guard let value = try? reader.value(of: StoreKey(prefix, key)) else { return nil }
+    private func record<R: CephCodable>(_ key: StoreKey, as type: R.Type) -> R? {
+        guard let value = try? reader.value(of: key) else { return nil }
         return try? CephDecoder.decode(type, from: value)
     }
 
@@ -57,13 +58,14 @@ package struct StoreGrowth {
     /// Reports untrimmed osdmaps. Monitors keep the newest 500 to 750, and every map since all PGs were last
     /// clean.
     private mutating func findOldMaps() {
-        guard let first = number("osdmap", "first_committed"), let last = number("osdmap", "last_committed"),
+        guard let first = number(.firstCommitted(StorePrefix.osdMap)),
+            let last = number(.lastCommitted(StorePrefix.osdMap)),
             last >= first, last - first > 1000
         else { return }
-        let since = record("osdmap", "full_\(first)", as: OSDMap.self).map {
+        let since = record(.full(StorePrefix.osdMap, first), as: OSDMap.self).map {
             " since \($0.modified.toTheSecond.prefix(10))"
         }
-        let map = record("osdmap", "full_\(last)", as: OSDMap.self)
+        let map = record(.full(StorePrefix.osdMap, last), as: OSDMap.self)
         let causes = [creatingPools(map) ?? uncleanPools(map), map?.osdsThatBlockTrimming].compactMap(\.self)
         let why = causes.isEmpty ? nil : causes.joined(separator: "; ")
         reasons.append(
@@ -81,7 +83,7 @@ package struct StoreGrowth {
     private func name(_ pool: Int64, _ map: OSDMap?) -> String { "'\(map?.poolNames[pool] ?? "\(pool)")'" }
 
     private func creatingPools(_ map: OSDMap?) -> String? {
-        guard let creating = record("osd_pg_creating", "creating", as: CreatingPGs.self),
+        guard let creating = record(StoreKey(StorePrefix.creatingPGs, "creating"), as: CreatingPGs.self),
             !creating.pgs.isEmpty
         else {
             return nil
@@ -91,8 +93,8 @@ package struct StoreGrowth {
     }
 
     private func uncleanPools(_ map: OSDMap?) -> String? {
-        guard let version = number("mgrstat", "last_committed"),
-            let digest = record("mgrstat", "\(version)", as: MgrStat.self)?.digest
+        guard let version = number(.lastCommitted(StorePrefix.mgrStat)),
+            let digest = record(StoreKey(StorePrefix.mgrStat, "\(version)"), as: MgrStat.self)?.digest
         else { return nil }
         let unclean = digest.poolSum.elements.filter { pool, stat in
             let sum = stat.stats.sum
@@ -110,7 +112,7 @@ package struct StoreGrowth {
         guard bytes > 1 << 20, share > 0.25 else { return }
         var sizes: [String: (bytes: Int, last: String)] = [:]
         var total = 0
-        try? reader.forEach(prefix: "logm") { _, key, value in
+        try? reader.forEach(prefix: StorePrefix.log) { _, key, value in
             guard UInt64(String(cephBytes: key)) != nil,
                 let version = try? CephDecoder.decode(LogVersion.self, from: ByteBuffer(bytes: value))
             else { return true }
@@ -157,7 +159,7 @@ package struct StoreGrowth {
     private mutating func findLargeKeys(bytes: UInt64, live: UInt64) {
         guard bytes > 16 << 20, bytes > live / 4 else { return }
         var sizes: [String: Int] = [:]
-        try? reader.forEach(prefix: "mon_config_key") { _, key, value in
+        try? reader.forEach(prefix: StorePrefix.configKeys) { _, key, value in
             let parts = String(cephBytes: key).split(separator: "/", omittingEmptySubsequences: false)
             sizes[parts.prefix(2).joined(separator: "/"), default: 0] += value.count
             return true
@@ -179,7 +181,7 @@ package struct StoreGrowth {
     private mutating func findLargeChanges(bytes: UInt64, live: UInt64) {
         guard bytes > 32 << 20, bytes > live / 4 else { return }
         var (sizes, changes): ([String: Int], Int) = ([:], 0)
-        try? reader.forEach(prefix: "paxos") { _, key, value in
+        try? reader.forEach(prefix: StorePrefix.paxos) { _, key, value in
             guard UInt64(String(cephBytes: key)) != nil,
                 let change = try? CephDecoder.decode(StoreTransaction.self, from: ByteBuffer(bytes: value))
             else { return true }
@@ -190,7 +192,7 @@ package struct StoreGrowth {
             return true
         }
         guard let largest = sizes.max(by: { $0.value < $1.value }) else { return }
-        let isKeys = largest.key.hasPrefix("mon_config_key")
+        let isKeys = largest.key.hasPrefix(StorePrefix.configKeys)
         reasons.append(
             Reason(
                 sentence:
@@ -207,7 +209,7 @@ package struct StoreGrowth {
     /// Returns the key's prefix. For a config-key, adds the first two path components, which identify its
     /// owner.
     private static func part(of key: StoreKey) -> String {
-        guard key.prefix == "mon_config_key" else { return key.prefix }
+        guard key.prefix == StorePrefix.configKeys else { return key.prefix }
         let parts = key.key.split(separator: "/", omittingEmptySubsequences: false)
         return ([key.prefix] + parts.prefix(2).map(String.init)).joined(separator: "/")
     }

@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephPlacement
 import MonitorStore
@@ -17,16 +18,18 @@ package struct StoreInventory {
         for (osd, uuid) in zip(map.osdNumbers, map.osdUUIDs) where map.exists(osd) {
             items["osd.\(osd)"] = CephEncoder.encode(uuid)
         }
-        let version = source.version("mdsmap", "last_committed") ?? 0
-        for (id, system) in source.record("mdsmap", "\(version)", as: FSMap.self)?.filesystems ?? [:] {
+        let version = source.version(.lastCommitted(StorePrefix.mdsMap)) ?? 0
+        for (id, system) in source.record(StoreKey(StorePrefix.mdsMap, "\(version)"), as: FSMap.self)?
+            .filesystems ?? [:]
+        {
             items["file system \(system.mdsMap.fsName)"] = CephEncoder.encode(id)
         }
         for (name, auth) in RescuedAuth.newest(in: source)?.state.keys.secrets ?? [:] {
             items["key \(name)"] = CephEncoder.encode(auth)
         }
-        for key in source.keys(of: "mon_config_key") where !key.hasPrefix("config-history/") {
+        for key in source.keys(of: StorePrefix.configKeys) where !key.hasPrefix("config-history/") {
             let name = key.hasPrefix("config/") ? "option \(key.dropFirst(7))" : "config-key \(key)"
-            items[name] = source.value(of: StoreKey("mon_config_key", key))
+            items[name] = source.value(of: StoreKey(StorePrefix.configKeys, key))
         }
     }
 

@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephPlacement
 import MonitorStore
@@ -25,22 +26,26 @@ package struct StoreProfile: Sendable {
 
     /// - Parameter value: returns a key's value, or nil if it is missing or unreadable.
     private init(value: (StoreKey) -> ByteBuffer?) {
-        func number(_ prefix: String, _ key: String) -> UInt64? {
-            value(StoreKey(prefix, key)).flatMap { try? CephDecoder.decode(UInt64.self, from: $0) }
+        func number(_ key: StoreKey) -> UInt64? {
+            value(key).flatMap { try? CephDecoder.decode(UInt64.self, from: $0) }
         }
-        func record<R: CephCodable>(_ prefix: String, _ key: String, _ type: R.Type) -> R? {
-            value(StoreKey(prefix, key)).flatMap { try? CephDecoder.decode(type, from: $0) }
+        func record<R: CephCodable>(_ key: StoreKey, _ type: R.Type) -> R? {
+            value(key).flatMap { try? CephDecoder.decode(type, from: $0) }
         }
-        hasUnfinishedSync = value(StoreKey("mon_sync", "in_sync")) != nil
+        hasUnfinishedSync = value(StoreKey.inSync) != nil
         monMap =
-            number("monmap", "last_committed").flatMap { record("monmap", "\($0)", MonMap.self) }
-            ?? record("mon_sync", "latest_monmap", MonMap.self) ?? record("mkfs", "monmap", MonMap.self)
-        let last = number("paxos", "last_committed") ?? 0
+            number(.lastCommitted(StorePrefix.monMap)).flatMap {
+                record(StoreKey(StorePrefix.monMap, "\($0)"), MonMap.self)
+            }
+            ?? record(.monMapBeforeSync, MonMap.self) ?? record(.initialMonMap, MonMap.self)
+        let last = number(.lastCommitted(StorePrefix.paxos)) ?? 0
         lastCommitted = last
-        uncommitted = value(StoreKey("paxos", "\(last &+ 1)")).map { _ in last &+ 1 }
-        osdMap = (number("osdmap", "full_latest") ?? number("osdmap", "last_committed"))
-            .flatMap { record("osdmap", "full_\($0)", OSDMap.self) }
-        let lines = number("logm", "last_committed").flatMap { record("logm", "\($0)", LogVersion.self) }
+        uncommitted = value(StoreKey(StorePrefix.paxos, "\(last &+ 1)")).map { _ in last &+ 1 }
+        osdMap = (number(.fullLatest(StorePrefix.osdMap)) ?? number(.lastCommitted(StorePrefix.osdMap)))
+            .flatMap { record(.full(StorePrefix.osdMap, $0), OSDMap.self) }
+        let lines = number(.lastCommitted(StorePrefix.log)).flatMap {
+            record(StoreKey(StorePrefix.log, "\($0)"), LogVersion.self)
+        }
         let times = [osdMap?.modified, monMap?.lastChanged, lines?.entries.map(\.stamp).max()].compactMap {
             $0
         }

@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import CephPlacement
 import MonitorStore
@@ -59,13 +60,14 @@ struct OSDMapSource {
     /// Whether applying the next store's incremental to this store's map yields the next store's map.
     private static func leads(_ epoch: UInt64, _ source: StoreSource, to next: StoreSource) -> Bool {
         guard let map = fullMap(epoch, source),
-            let change = next.record("osdmap", "\(epoch + 1)", as: OSDMap.Incremental.self)
+            let change = next.record(
+                StoreKey(StorePrefix.osdMap, "\(epoch + 1)"), as: OSDMap.Incremental.self)
         else { return false }
         return OSDMapRebuild.apply(change, to: map) != nil
     }
 
     static func newestMap(in source: StoreSource) -> OSDMap? {
-        for epoch in source.keys(of: "osdmap").compactMap(fullNumber).sorted(by: >)
+        for epoch in source.keys(of: StorePrefix.osdMap).compactMap(fullNumber).sorted(by: >)
         where hasIntact(epoch, source) {
             if let map = fullMap(epoch, source) { return map }
         }
@@ -73,7 +75,8 @@ struct OSDMapSource {
     }
 
     private static func fullMap(_ epoch: UInt64, _ source: StoreSource) -> OSDMap? {
-        guard let map = source.record("osdmap", "full_\(epoch)", as: OSDMap.self), UInt64(map.epoch) == epoch,
+        guard let map = source.record(.full(StorePrefix.osdMap, epoch), as: OSDMap.self),
+            UInt64(map.epoch) == epoch,
             map.verifiedCRC != false
         else { return nil }
         return map
@@ -82,11 +85,11 @@ struct OSDMapSource {
     /// A monitor needs the full map and its incremental.
     private static func hasIntact(_ epoch: UInt64, _ source: StoreSource) -> Bool {
         guard source.isCorrupt else {
-            return source.value(of: StoreKey("osdmap", "full_\(epoch)")) != nil
-                && source.value(of: StoreKey("osdmap", "\(epoch)")) != nil
+            return source.value(of: .full(StorePrefix.osdMap, epoch)) != nil
+                && source.value(of: StoreKey(StorePrefix.osdMap, "\(epoch)")) != nil
         }
         return fullMap(epoch, source) != nil
-            && source.record("osdmap", "\(epoch)", as: OSDMap.Incremental.self).map {
+            && source.record(StoreKey(StorePrefix.osdMap, "\(epoch)"), as: OSDMap.Incremental.self).map {
                 $0.verifiedCRC != false
             }
                 ?? false
@@ -102,17 +105,17 @@ struct OSDMapSource {
     func write(apply: (StoreTransaction) throws -> Void) throws {
         for (epoch, source) in epochs.reversed() {
             var transaction = StoreTransaction()
-            for key in ["\(epoch)", "full_\(epoch)"] {
-                guard let value = source.value(of: StoreKey("osdmap", key)) else { continue }
-                transaction.put("osdmap", key, value)
+            for key in ["\(epoch)", StoreKeyName.full(epoch)] {
+                guard let value = source.value(of: StoreKey(StorePrefix.osdMap, key)) else { continue }
+                transaction.put(StorePrefix.osdMap, key, value)
             }
             try apply(transaction)
         }
         if epochs.isEmpty { try apply(map.standaloneEpoch) }
         var counters = StoreTransaction()
-        counters.put("osdmap", "first_committed", version: first)
-        counters.put("osdmap", "last_committed", version: last)
-        counters.put("osdmap", "full_latest", version: last)
+        counters.put(.firstCommitted(StorePrefix.osdMap), version: first)
+        counters.put(.lastCommitted(StorePrefix.osdMap), version: last)
+        counters.put(.fullLatest(StorePrefix.osdMap), version: last)
         try apply(counters)
     }
 }
@@ -125,8 +128,8 @@ extension OSDMap {
         var change = OSDMap.Incremental(epoch: epoch, fsid: fsid)
         (change.modified, change.fullMap, change.fullCRC) = (modified, full, crc)
         var transaction = StoreTransaction()
-        transaction.put("osdmap", "full_\(epoch)", full)
-        transaction.put("osdmap", UInt64(epoch), change.encodedWithCRC(features: features).bytes)
+        transaction.put(.full(StorePrefix.osdMap, epoch), full)
+        transaction.put(StorePrefix.osdMap, UInt64(epoch), change.encodedWithCRC(features: features).bytes)
         return transaction
     }
 }

@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
@@ -5,7 +6,7 @@ import NIOCore
 extension Rescue {
     /// The store that the configuration comes from.
     private var configuration: StoreSource? {
-        services.first { $0.kind.service == "kv" }.flatMap { service in
+        services.first { $0.kind.service == StorePrefix.keyValues }.flatMap { service in
             inputs.old.first { $0.name == service.source }
         }
     }
@@ -17,8 +18,8 @@ extension Rescue {
         guard let newest = configuration, newest.isCorrupt else { return [] }
         var found: [String: ByteBuffer] = [:]
         for older in inputs.old where older !== newest {
-            for key in older.keys(of: "mon_config_key") where found[key] == nil {
-                let storeKey = StoreKey("mon_config_key", key)
+            for key in older.keys(of: StorePrefix.configKeys) where found[key] == nil {
+                let storeKey = StoreKey(StorePrefix.configKeys, key)
                 // A key outside the corrupt parts is absent because it was removed.
                 guard newest.gaps.contains(where: { $0.mayHide(storeKey) }),
                     newest.value(of: storeKey) == nil,
@@ -32,20 +33,22 @@ extension Rescue {
 
     func fillConfiguration(_ apply: (StoreTransaction) throws -> Void) throws {
         var transaction = StoreTransaction()
-        for (key, value) in fillings { transaction.put("mon_config_key", key, value) }
-        if let configuration, configuration.version("config", "last_committed") == nil {
+        for (key, value) in fillings { transaction.put(StorePrefix.configKeys, key, value) }
+        if let configuration, configuration.version(.lastCommitted(StorePrefix.config)) == nil {
             // Derive the version from the config-history keys.
-            let versions = configuration.keys(of: "mon_config_key").compactMap { key in
+            let versions = configuration.keys(of: StorePrefix.configKeys).compactMap { key in
                 key.hasPrefix("config-history/") ? UInt64(key.dropFirst(15).prefix { $0 != "/" }) : nil
             }
-            if let last = versions.max() { RescuedService.put(last...last, "config", in: &transaction) }
+            if let last = versions.max() {
+                RescuedService.put(last...last, StorePrefix.config, in: &transaction)
+            }
         }
         if !transaction.isEmpty { try apply(transaction) }
     }
 
     /// The keys of encrypted OSDs' disks that were found, by the OSDs' ids.
     package var diskKeys: Set<String> {
-        let keys = (configuration?.keys(of: "mon_config_key") ?? []) + filledKeys
+        let keys = (configuration?.keys(of: StorePrefix.configKeys) ?? []) + filledKeys
         return Set(
             keys.filter { $0.hasPrefix("dm-crypt/osd/") && $0.hasSuffix("/luks") }
                 .map { String($0.dropFirst(13).dropLast(5)) })

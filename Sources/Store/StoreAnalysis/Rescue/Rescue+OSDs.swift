@@ -1,4 +1,6 @@
 import CephCluster
+import CephCommon
+import MonitorStore
 
 // Tracks which OSDs' maps were collected, and which OSDs need a dm-crypt key.
 
@@ -21,7 +23,7 @@ extension Rescue {
     package var hostsOfUnreadOSDs: [String] {
         let names = unreadOSDs.compactMap { osd in
             inputs.old.lazy.compactMap {
-                $0.record("osd_metadata", "\(osd)", as: DaemonMetadata.self)?["hostname"]
+                $0.record(StoreKey(StorePrefix.osdMetadata, "\(osd)"), as: DaemonMetadata.self)?["hostname"]
             }.first
         }
         return Set(names).sorted()
@@ -34,9 +36,9 @@ extension Rescue {
         let existing = osdMap.osdNumbers.filter(osdMap.exists)
         guard read.isEmpty || !read.isSuperset(of: existing) else { return false }
         return inputs.old.contains { store in
-            if (store.version("osdmap", "last_committed") ?? 0) > UInt64(osdMap.epoch) { return true }
-            return store.mayHide("osdmap", "last_committed")
-                && store.mayHide("osdmap", "\(osdMap.epoch &+ 1)")
+            if (store.version(.lastCommitted(StorePrefix.osdMap)) ?? 0) > UInt64(osdMap.epoch) { return true }
+            return store.mayHide(.lastCommitted(StorePrefix.osdMap))
+                && store.mayHide(StoreKey(StorePrefix.osdMap, "\(osdMap.epoch &+ 1)"))
         }
     }
 

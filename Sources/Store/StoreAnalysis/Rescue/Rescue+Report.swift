@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import MonitorStore
 
@@ -31,7 +32,7 @@ extension Rescue {
         }
         for service in services {
             var extent = "version \(service.version)"
-            if service.kind.service == "kv" {
+            if service.kind.service == StorePrefix.keyValues {
                 extent = diskKeyExtent
             }
             lines.append((service.title, extent, service.source))
@@ -131,7 +132,7 @@ extension Rescue {
     private func has(_ service: String) -> Bool { services.contains { $0.kind.service == service } }
 
     /// Whether the options and config-keys were found.
-    package var hasConfiguration: Bool { has("kv") }
+    package var hasConfiguration: Bool { has(StorePrefix.keyValues) }
 
     /// Whether an old monmap was found. Otherwise the names of the lost monitors are unknown.
     package var hasOldMonMap: Bool { monMapSource != nil }
@@ -159,13 +160,14 @@ extension Rescue {
 
     /// The unreadable parts of the configuration's source store that may have held config-keys.
     private var configurationGaps: (source: StoreSource, gaps: [StoreSource.Gap])? {
-        guard let service = services.first(where: { $0.kind.service == "kv" }),
+        guard let service = services.first(where: { $0.kind.service == StorePrefix.keyValues }),
             let source = inputs.old.first(where: { $0.name == service.source })
         else { return nil }
         let gaps = source.gaps.filter { gap in
-            gap.mayHide(StoreKey("mon_config_key", "")) || gap.mayHide(StoreKey("mon_config_key", "~"))
-                || gap.after?.prefix == "mon_config_key" || gap.before?.prefix == "mon_config_key"
-                || gap.keys.contains { $0.prefix == "mon_config_key" }
+            gap.mayHide(StoreKey(StorePrefix.configKeys, ""))
+                || gap.mayHide(StoreKey(StorePrefix.configKeys, "~"))
+                || gap.after?.prefix == StorePrefix.configKeys || gap.before?.prefix == StorePrefix.configKeys
+                || gap.keys.contains { $0.prefix == StorePrefix.configKeys }
         }
         return gaps.isEmpty ? nil : (source, gaps)
     }
@@ -191,13 +193,17 @@ extension Rescue {
     /// Reports the services whose next version may be in an unreadable part.
     private var corruptServices: [RescueLoss] {
         var lacking: [(title: String, source: String, command: String)] = []
-        if let source = authKeys.source, source.mayHide("auth", "\(authKeys.version &+ 1)") {
+        if let source = authKeys.source,
+            source.mayHide(StoreKey(StorePrefix.auth, "\(authKeys.version &+ 1)"))
+        {
             lacking.append(("auth keys", source.name, "ceph auth ls"))
         }
-        for (service, command) in [("mdsmap", "ceph fs ls"), ("mgr", "ceph mgr module ls")] {
+        for (service, command) in [
+            (StorePrefix.mdsMap, "ceph fs ls"), (StorePrefix.mgr, "ceph mgr module ls"),
+        ] {
             guard let found = services.first(where: { $0.kind.service == service }),
                 let source = inputs.old.first(where: { $0.name == found.source }),
-                source.mayHide(service, "\(found.version &+ 1)")
+                source.mayHide(StoreKey(service, "\(found.version &+ 1)"))
             else { continue }
             lacking.append((found.title, source.name, command))
         }
@@ -307,7 +313,7 @@ extension Rescue {
 
     private var missingRest: [RescueLoss] {
         var losses = suspendedStretchMode.map { [$0.loss] } ?? []
-        if !has("mgr") {
+        if !has(StorePrefix.mgr) {
             losses.append(
                 RescueLoss(
                     what: "the list of enabled manager modules",
@@ -315,7 +321,7 @@ extension Rescue {
                     commands: ["ceph mgr module ls", "ceph mgr module enable NAME"]))
         }
         losses += deducedCiphers
-        if !has("logm") {
+        if !has(StorePrefix.log) {
             losses.append(
                 RescueLoss(what: "the cluster log", meaning: "it starts empty; no data depends on it"))
         }

@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephPlacement
 import MonitorStore
@@ -66,12 +67,15 @@ package struct Rescue {
         let collected = inputs.maps.compactMap { RescuedAuth.newest(in: $0).map { KeyRing($0.state.keys) } }
         authKeys = RescuedAuth(old, collected + inputs.keyrings, osds: osds)
         services = RescuedService.kinds.compactMap { RescuedService($0, in: old) }
-        let mds = services.first { $0.kind.service == "mdsmap" }
+        let mds = services.first { $0.kind.service == StorePrefix.mdsMap }
         filesystems = RescuedFilesystems(
             mds?.newest(in: old) ?? FSMap(),
             known: mds?.store(in: old).flatMap(OSDMapSource.newestMap) ?? OSDMap(), osdMaps)
-        monMapSource = old.filter { $0.intactVersions(of: "monmap") != nil }
-            .max { ($0.versions(of: "monmap").first ?? 0) < ($1.versions(of: "monmap").first ?? 0) }
+        monMapSource = old.filter { $0.intactVersions(of: StorePrefix.monMap) != nil }
+            .max {
+                ($0.versions(of: StorePrefix.monMap).first ?? 0)
+                    < ($1.versions(of: StorePrefix.monMap).first ?? 0)
+            }
         let known = Self.knownMembers(monMapSource)
         let new = try Self.members(inputs.members, known, fsid: fsid)
         hasNewAddress = new.monitors.contains { member in
@@ -91,10 +95,10 @@ package struct Rescue {
     package mutating func ensureAdministrator(_ key: CryptoKey) -> Bool { authKeys.ensureAdministrator(key) }
 
     private static func knownMembers(_ source: StoreSource?) -> MonMap {
-        guard let source, let version = source.intactVersions(of: "monmap")?.upperBound else {
+        guard let source, let version = source.intactVersions(of: StorePrefix.monMap)?.upperBound else {
             return MonMap()
         }
-        return source.record("monmap", "\(version)", as: MonMap.self) ?? MonMap()
+        return source.record(StoreKey(StorePrefix.monMap, "\(version)"), as: MonMap.self) ?? MonMap()
     }
 
     private static func members(
@@ -126,7 +130,9 @@ package struct Rescue {
     /// A Paxos version above any that an old monitor can have, so that a returning monitor syncs from this store.
     private var paxosVersion: UInt64 {
         let seen = (inputs.old + inputs.maps).map { source in
-            max(source.version("paxos", "last_committed") ?? 0, source.versions(of: "paxos").first ?? 0)
+            max(
+                source.version(.lastCommitted(StorePrefix.paxos)) ?? 0,
+                source.versions(of: StorePrefix.paxos).first ?? 0)
         }
         return (seen.max() ?? 0) &+ 100_000
     }
@@ -139,10 +145,10 @@ package struct Rescue {
             guard let source = service.store(in: inputs.old) else { continue }
             try service.write(from: source, fsMap: filesystems.map, level: level, apply: apply)
         }
-        if !services.contains(where: { $0.kind.service == "mgr" }) {
+        if !services.contains(where: { $0.kind.service == StorePrefix.mgr }) {
             // Ceph's rebuild leaves first_committed out, which `check` reports as an error.
             var transaction = StoreRebuild.managerMap()
-            transaction.put("mgr", "first_committed", version: 1)
+            transaction.put(.firstCommitted(StorePrefix.mgr), version: 1)
             try apply(transaction)
         }
         try fillConfiguration(apply)
@@ -150,9 +156,9 @@ package struct Rescue {
         try writeMonMap(apply)
         var paxos = StoreTransaction()
         let version = paxosVersion
-        paxos.put("paxos", "first_committed", version: version)
-        paxos.put("paxos", version, StoreTransaction().encoded())
-        paxos.put("paxos", "last_committed", version: version)
+        paxos.put(.firstCommitted(StorePrefix.paxos), version: version)
+        paxos.put(StorePrefix.paxos, version, StoreTransaction().encoded())
+        paxos.put(.lastCommitted(StorePrefix.paxos), version: version)
         try apply(paxos)
     }
 
@@ -162,8 +168,9 @@ package struct Rescue {
             services.first { $0.kind.service == service }?.newest(in: inputs.old)
         }
         return ServiceReferences(
-            monMap: monMap, osdMap: osdMap, fsMap: filesystems.map, mgrMap: newest("mgr") ?? MgrMap(),
-            gateways: newest("nvmeofgw") ?? NVMeofMap(), keys: authKeys.state.keys.secrets
+            monMap: monMap, osdMap: osdMap, fsMap: filesystems.map,
+            mgrMap: newest(StorePrefix.mgr) ?? MgrMap(),
+            gateways: newest(StorePrefix.gateways) ?? NVMeofMap(), keys: authKeys.state.keys.secrets
         ).findings
     }
 
@@ -177,11 +184,13 @@ package struct Rescue {
         let source = inputs.old.max { left, right in
             (OSDMapSource.newestMap(in: left)?.epoch ?? 0) < (OSDMapSource.newestMap(in: right)?.epoch ?? 0)
         }
-        for prefix in ["osd_metadata", "osd_snap"] {
+        for prefix in [StorePrefix.osdMetadata, StorePrefix.snapshots] {
             guard let source else { break }
             try RescuedService.copy(prefix, from: source, apply: apply) { _ in true }
         }
-        var creating = source?.record("osd_pg_creating", "creating", as: CreatingPGs.self) ?? CreatingPGs()
+        var creating =
+            source?.record(StoreKey(StorePrefix.creatingPGs, "creating"), as: CreatingPGs.self)
+            ?? CreatingPGs()
         if source.map(isOld) ?? true {
             // A pool that exists is never created again: that could add empty copies of PGs that have data.
             creating.lastScanEpoch = osdMap.epoch
@@ -192,7 +201,7 @@ package struct Rescue {
             for (pool, _) in osdMap.pools { creating.createdPools.insert(pool) }
         }
         var transaction = StoreTransaction()
-        transaction.put("osd_pg_creating", "creating", creating.encoded(level: level))
+        transaction.put(StorePrefix.creatingPGs, "creating", creating.encoded(level: level))
         try apply(transaction)
     }
 
@@ -215,21 +224,21 @@ package struct Rescue {
 
     private func writeMonMap(_ apply: (StoreTransaction) throws -> Void) throws {
         var transaction = StoreTransaction()
-        transaction.put("monitor", "magic", StoredText.monitorMagic.encoded())
-        transaction.put("monitor", "cluster_uuid", StoredText("\(osdMap.fsid)\n").encoded())
-        let features = inputs.old.lazy.compactMap { $0.record("monitor", "feature_set", as: CompatSet.self) }
+        transaction.put(.magic, StoredText.monitorMagic.encoded())
+        transaction.put(.clusterUUID, StoredText("\(osdMap.fsid)\n").encoded())
+        let features = inputs.old.lazy.compactMap { $0.record(.featureSet, as: CompatSet.self) }
             .first
-        transaction.put("monitor", "feature_set", (features ?? .monitorInitial).encoded())
+        transaction.put(.featureSet, (features ?? .monitorInitial).encoded())
         var map = monMap
         // Running daemons may know later ones.
-        let next = (monMapSource?.intactVersions(of: "monmap")?.upperBound ?? 0) &+ 1000
+        let next = (monMapSource?.intactVersions(of: StorePrefix.monMap)?.upperBound ?? 0) &+ 1000
         map.epoch = UInt32(clamping: next)
-        transaction.put("monmap", next, map.encoded(level: level))
-        RescuedService.put(next...next, "monmap", in: &transaction)
+        transaction.put(StorePrefix.monMap, next, map.encoded(level: level))
+        RescuedService.put(next...next, StorePrefix.monMap, in: &transaction)
         // Without it, mon_initial_members would decide again who the members are.
-        transaction.put("monitor", "joined", version: 1)
-        if let print = monMapSource?.value(of: StoreKey("monitor", "cluster_fingerprint")) {
-            transaction.put("monitor", "cluster_fingerprint", print)
+        transaction.put(.joined, version: 1)
+        if let print = monMapSource?.value(of: .fingerprint) {
+            transaction.put(.fingerprint, print)
         }
         try apply(transaction)
     }

@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
@@ -114,20 +115,22 @@ package struct RescuedAuth {
 
     /// A store's newest auth database: a full version plus the later incrementals, up to the first that is lost.
     static func newest(in source: StoreSource) -> (state: AuthFull, version: UInt64)? {
-        let fulls = source.keys(of: "auth").compactMap { key in
-            key.hasPrefix("full_") ? UInt64(key.dropFirst(5)) : nil
+        let fulls = source.keys(of: StorePrefix.auth).compactMap { key in
+            StoreKeyName.version(ofFull: key)
         }
         var (state, version) = (AuthFull(), UInt64(0))
         for number in fulls.sorted(by: >) {
-            guard let full = source.record("auth", "full_\(number)", as: AuthFull.self) else { continue }
+            guard let full = source.record(.full(StorePrefix.auth, number), as: AuthFull.self) else {
+                continue
+            }
             (state, version) = (full, number)
             break
         }
-        let changes = source.versions(of: "auth").reversed().filter { $0 > version }
+        let changes = source.versions(of: StorePrefix.auth).reversed().filter { $0 > version }
         if version == 0, let first = changes.first { version = first - 1 }
         for number in changes {
             guard number == version + 1,
-                let change = source.record("auth", "\(number)", as: AuthVersion.self),
+                let change = source.record(StoreKey(StorePrefix.auth, "\(number)"), as: AuthVersion.self),
                 (try? state.apply(change)) != nil
             else { break }
             version = number
@@ -149,12 +152,13 @@ package struct RescuedAuth {
         var full = state
         full.keys.version = next
         var transaction = StoreTransaction()
-        transaction.put("auth", next, CephEncoder.encode(AuthVersion([.globalID(max: state.maxGlobalID)])))
-        transaction.put("auth", "full_\(next)", full.encoded(level: level))
-        transaction.put("auth", "full_latest", version: next)
-        transaction.put("auth", "first_committed", version: next)
-        transaction.put("auth", "last_committed", version: next)
-        transaction.put("auth", "format_version", version: AuthVersion.formatVersion)
+        transaction.put(
+            StorePrefix.auth, next, CephEncoder.encode(AuthVersion([.globalID(max: state.maxGlobalID)])))
+        transaction.put(.full(StorePrefix.auth, next), full.encoded(level: level))
+        transaction.put(.fullLatest(StorePrefix.auth), version: next)
+        transaction.put(.firstCommitted(StorePrefix.auth), version: next)
+        transaction.put(.lastCommitted(StorePrefix.auth), version: next)
+        transaction.put(.formatVersion(StorePrefix.auth), version: AuthVersion.formatVersion)
         return transaction
     }
 }

@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
@@ -16,13 +17,19 @@ package struct RescuedService: Sendable {
     }
 
     static let kinds = [
-        Kind(title: "configuration and config-keys", service: "kv", others: ["mon_config_key", "config"]),
-        Kind(title: "file systems", service: "mdsmap", others: ["mds_metadata", "mds_health"]),
-        Kind(title: "manager modules", service: "mgr", others: ["mgr_metadata", "mgr_command_descs"]),
-        Kind(title: "statistics", service: "mgrstat"),
-        Kind(title: "NVMe-oF gateways", service: "nvmeofgw"),
-        Kind(title: "cluster log", service: "logm"),
-        Kind(title: "health mutes", service: "health"),
+        Kind(
+            title: "configuration and config-keys", service: StorePrefix.keyValues,
+            others: [StorePrefix.configKeys, StorePrefix.config]),
+        Kind(
+            title: "file systems", service: StorePrefix.mdsMap,
+            others: [StorePrefix.mdsMetadata, StorePrefix.mdsHealth]),
+        Kind(
+            title: "manager modules", service: StorePrefix.mgr,
+            others: [StorePrefix.mgrMetadata, StorePrefix.mgrCommands]),
+        Kind(title: "statistics", service: StorePrefix.mgrStat),
+        Kind(title: "NVMe-oF gateways", service: StorePrefix.gateways),
+        Kind(title: "cluster log", service: StorePrefix.log),
+        Kind(title: "health mutes", service: StorePrefix.health),
     ]
 
     let kind: Kind
@@ -44,35 +51,36 @@ package struct RescuedService: Sendable {
 
     private static func version(of kind: Kind, in source: StoreSource) -> UInt64? {
         switch kind.service {
-        case "kv":
-            guard !source.keys(of: "mon_config_key").isEmpty else { return nil }
+        case StorePrefix.keyValues:
+            guard !source.keys(of: StorePrefix.configKeys).isEmpty else { return nil }
             // Before 15.2 there was no service of this name.
-            return (source.version("kv", "last_committed") ?? 0)
-                &+ (source.version("config", "last_committed") ?? 0)
-        case "health": return source.version("health", "last_committed")
-        case "logm": return logRange(in: source)?.upperBound
+            return (source.version(.lastCommitted(StorePrefix.keyValues)) ?? 0)
+                &+ (source.version(.lastCommitted(StorePrefix.config)) ?? 0)
+        case StorePrefix.health: return source.version(.lastCommitted(StorePrefix.health))
+        case StorePrefix.log: return logRange(in: source)?.upperBound
         default: return source.intactVersions(of: kind.service)?.upperBound
         }
     }
 
     /// The versions of the log that lead from a summary to the newest; a monitor reads these when it starts.
     private static func logRange(in source: StoreSource) -> ClosedRange<UInt64>? {
-        guard let intact = source.intactVersions(of: "logm"), let latest = latestSummary(intact, source),
+        guard let intact = source.intactVersions(of: StorePrefix.log),
+            let latest = latestSummary(intact, source),
             latest >= intact.lowerBound || latest == intact.lowerBound &- 1
         else { return nil }
         return intact
     }
 
     private static func latestSummary(_ range: ClosedRange<UInt64>, _ source: StoreSource) -> UInt64? {
-        source.keys(of: "logm").compactMap { fullNumber($0) }
-            .filter { $0 <= range.upperBound && source.isIntact("logm", "full_\($0)") }.max()
+        source.keys(of: StorePrefix.log).compactMap { fullNumber($0) }
+            .filter { $0 <= range.upperBound && source.isIntact(.full(StorePrefix.log, $0)) }.max()
     }
 
     func store(in sources: [StoreSource]) -> StoreSource? { sources.first { $0.name == source } }
 
     /// The newest map of a service that stores full maps.
     func newest<Map: CephCodable>(in sources: [StoreSource]) -> Map? {
-        store(in: sources)?.record(kind.service, "\(version)", as: Map.self)
+        store(in: sources)?.record(StoreKey(kind.service, "\(version)"), as: Map.self)
     }
 
     /// Copies all intact values.
@@ -82,22 +90,22 @@ package struct RescuedService: Sendable {
     ) throws {
         for prefix in kind.others { try Self.copy(prefix, from: source, apply: apply) { _ in true } }
         switch kind.service {
-        case "health": try Self.copy("health", from: source, apply: apply) { _ in true }
-        case "mgr", "mdsmap":
+        case StorePrefix.health: try Self.copy(StorePrefix.health, from: source, apply: apply) { _ in true }
+        case StorePrefix.mgr, StorePrefix.mdsMap:
             try apply(raised(source, fsMap, level))
-        case "logm":
+        case StorePrefix.log:
             guard let range = Self.logRange(in: source), let latest = Self.latestSummary(range, source) else {
                 return
             }
-            try Self.copy("logm", from: source, apply: apply) { key in
-                if let full = key.hasPrefix("full_") ? UInt64(key.dropFirst(5)) : nil {
+            try Self.copy(StorePrefix.log, from: source, apply: apply) { key in
+                if let full = StoreKeyName.version(ofFull: key) {
                     return full <= latest
                 }
                 return UInt64(key).map(range.contains) ?? !Self.counters.contains(key)
             }
             var counters = StoreTransaction()
-            counters.put("logm", "full_latest", version: latest)
-            Self.put(range, "logm", in: &counters)
+            counters.put(.fullLatest(StorePrefix.log), version: latest)
+            Self.put(range, StorePrefix.log, in: &counters)
             try apply(counters)
         default:
             guard let range = source.intactVersions(of: kind.service) else { return }
@@ -114,27 +122,31 @@ package struct RescuedService: Sendable {
     private func raised(_ source: StoreSource, _ fsMap: FSMap, _ level: CephRelease) -> StoreTransaction {
         let next = version &+ 100_000
         var transaction = StoreTransaction()
-        if kind.service == "mgr", var map = source.record("mgr", "\(version)", as: MgrMap.self) {
+        if kind.service == StorePrefix.mgr,
+            var map = source.record(StoreKey(StorePrefix.mgr, "\(version)"), as: MgrMap.self)
+        {
             map.epoch = UInt32(clamping: next)
-            transaction.put("mgr", next, map.encoded(level: level))
-        } else if kind.service == "mdsmap" {
+            transaction.put(StorePrefix.mgr, next, map.encoded(level: level))
+        } else if kind.service == StorePrefix.mdsMap {
             var map = fsMap
             map.epoch = UInt32(clamping: next)
             for (id, var filesystem) in map.filesystems {
                 filesystem.mdsMap.epoch = map.epoch
                 map.filesystems[id] = filesystem
             }
-            transaction.put("mdsmap", next, map.encoded(level: level))
+            transaction.put(StorePrefix.mdsMap, next, map.encoded(level: level))
         }
         Self.put(next...next, kind.service, in: &transaction)
         return transaction
     }
 
-    static let counters: Set<String> = ["first_committed", "last_committed", "full_latest", "latest"]
+    static let counters: Set<String> = [
+        StoreKeyName.firstCommitted, StoreKeyName.lastCommitted, StoreKeyName.fullLatest, "latest",
+    ]
 
     static func put(_ range: ClosedRange<UInt64>, _ prefix: String, in transaction: inout StoreTransaction) {
-        transaction.put(prefix, "first_committed", version: range.lowerBound)
-        transaction.put(prefix, "last_committed", version: range.upperBound)
+        transaction.put(.firstCommitted(prefix), version: range.lowerBound)
+        transaction.put(.lastCommitted(prefix), version: range.upperBound)
     }
 
     /// Copies the intact values of a prefix, in transactions of bounded size.
@@ -144,7 +156,8 @@ package struct RescuedService: Sendable {
     ) throws {
         var transaction = StoreTransaction()
         for key in source.keys(of: prefix) where isWanted(key) {
-            guard source.isIntact(prefix, key), let value = source.value(of: StoreKey(prefix, key)) else {
+            guard source.isIntact(StoreKey(prefix, key)), let value = source.value(of: StoreKey(prefix, key))
+            else {
                 continue
             }
             transaction.put(prefix, key, value)

@@ -47,20 +47,23 @@ package final class StoreSource {
 
     /// Whether `ceph-objectstore-tool --op update-mon-db` made it, from OSDs.
     package var isCollected: Bool {
-        gaps.isEmpty && !keys(of: "osdmap").isEmpty && keys(of: "paxos").isEmpty && keys(of: "monmap").isEmpty
-            && keys(of: "mkfs").isEmpty
+        gaps.isEmpty && !keys(of: StorePrefix.osdMap).isEmpty && keys(of: StorePrefix.paxos).isEmpty
+            && keys(of: StorePrefix.monMap).isEmpty
+            && keys(of: StorePrefix.mkfs).isEmpty
     }
 
     package var isCorrupt: Bool { !gaps.isEmpty }
 
     /// Whether a key may have been in a lost part.
-    func mayHide(_ prefix: String, _ key: String) -> Bool {
-        gaps.contains { $0.mayHide(StoreKey(prefix, key)) }
+    func mayHide(_ key: StoreKey) -> Bool {
+        gaps.contains { $0.mayHide(key) }
     }
 
     private func indexLog() throws {
-        let versions = keys(of: "paxos").compactMap { versionNumber($0) }.sorted()
-        let readable = versions.filter { record("paxos", "\($0)", as: StoreTransaction.self) != nil }
+        let versions = keys(of: StorePrefix.paxos).compactMap { versionNumber($0) }.sorted()
+        let readable = versions.filter {
+            record(StoreKey(StorePrefix.paxos, "\($0)"), as: StoreTransaction.self) != nil
+        }
         let end = readable.last.flatMap { VersionRuns(readable).run(containing: $0) }
         let isEndReadable = readable.last == versions.last
         let log = try PaxosReplay(
@@ -97,21 +100,20 @@ package final class StoreSource {
     /// The keys of a prefix that have values.
     package func keys(of prefix: String) -> [String] { keysByPrefix[prefix] ?? [] }
 
-    package func version(_ prefix: String, _ key: String) -> UInt64? {
-        value(of: StoreKey(prefix, key)).flatMap { try? CephDecoder.decode(UInt64.self, from: $0) }
+    package func version(_ key: StoreKey) -> UInt64? {
+        value(of: key).flatMap { try? CephDecoder.decode(UInt64.self, from: $0) }
     }
 
     /// The record at a key, if it exists and is intact.
-    package func record<Record: CephCodable>(_ prefix: String, _ key: String, as type: Record.Type) -> Record?
-    {
-        value(of: StoreKey(prefix, key)).flatMap { try? CephDecoder.decode(type, from: $0) }
+    package func record<Record: CephCodable>(_ key: StoreKey, as type: Record.Type) -> Record? {
+        value(of: key).flatMap { try? CephDecoder.decode(type, from: $0) }
     }
 
     /// Whether a value exists and decodes as the type that its key implies.
-    func isIntact(_ prefix: String, _ key: String) -> Bool {
-        guard let value = value(of: StoreKey(prefix, key)) else { return false }
+    func isIntact(_ key: StoreKey) -> Bool {
+        guard let value = value(of: key) else { return false }
         do {
-            _ = try StoredValues.decode(value, prefix: prefix, key: key)
+            _ = try StoredValues.decode(value, prefix: key.prefix, key: key.key)
             return true
         } catch {
             return false
@@ -128,7 +130,7 @@ package final class StoreSource {
         var range: ClosedRange<UInt64>?
         for version in versions(of: prefix) {
             if let range, version != range.lowerBound &- 1 { break }
-            guard isIntact(prefix, "\(version)") else {
+            guard isIntact(StoreKey(prefix, "\(version)")) else {
                 if range == nil { continue }
                 break
             }

@@ -5,9 +5,7 @@ import CephPlacement
 enum LostCrush {
     static func find(_ before: OSDMap, _ now: OSDMap) -> [RestorableItem] {
         guard before.epoch > 0, before.crush != now.crush else { return [] }
-        var changes = ChangeList()
-        now.crush.compare(with: before.crush, &changes)
-        let lines = changes.lines.map { $0.hasPrefix("crush: ") ? String($0.dropFirst(7)) : $0 }
+        let lines = now.crush.changes(since: before.crush)
         let firstChanges = lines.prefix(3).joined(separator: "; ") + (lines.count > 3 ? "; …" : "")
         let map = RestorableItem(
             .crush, isChanged: true, summary: "\(counted(lines.count, "change")) since: \(firstChanges)",

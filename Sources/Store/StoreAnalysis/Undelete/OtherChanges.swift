@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephPlacement
 import MonitorStore
@@ -60,7 +61,8 @@ enum OtherChanges {
         for module in old.modules { new.modules.insert(module) }
         old.clients = new.clients
         return visible(
-            try changes(MonMap.self, "monmap") + changes(NVMeofMap.self, "nvmeofgw") + new.changes(since: old)
+            try changes(MonMap.self, StorePrefix.monMap) + changes(NVMeofMap.self, StorePrefix.gateways)
+                + new.changes(since: old)
         )
     }
 

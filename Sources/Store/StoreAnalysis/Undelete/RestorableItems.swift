@@ -89,7 +89,7 @@ struct ClusterState {
 
     /// The newest version of a service; nil if it has none yet.
     private func latest(_ service: String) throws -> UInt64? {
-        guard let version = try reader.version(service, "last_committed"), version > 0 else { return nil }
+        guard let version = try reader.version(.lastCommitted(service)), version > 0 else { return nil }
         return version
     }
 
@@ -98,26 +98,26 @@ struct ClusterState {
         try latest(service).map { try Map.decode(from: try reader.value(of: service, $0)) }
     }
 
-    var fsid: CephUUID? { (try? newest("monmap") as MonMap?)?.fsid }
+    var fsid: CephUUID? { (try? newest(StorePrefix.monMap) as MonMap?)?.fsid }
     var osdMap: OSDMap {
-        get throws { try latest("osdmap").map { try versions.osdMap($0) } ?? OSDMap() }
+        get throws { try latest(StorePrefix.osdMap).map { try versions.osdMap($0) } ?? OSDMap() }
     }
     var fsMap: FSMap {
         get throws {
-            try newest("mdsmap") ?? FSMap()
+            try newest(StorePrefix.mdsMap) ?? FSMap()
         }
     }
     var mgrMap: MgrMap {
         get throws {
-            try newest("mgr") ?? MgrMap()
+            try newest(StorePrefix.mgr) ?? MgrMap()
         }
     }
     var keys: CephMap<AuthEntityName, EntityAuth> {
-        get throws { try latest("auth").map { try versions.auth($0).keys.secrets } ?? [:] }
+        get throws { try latest(StorePrefix.auth).map { try versions.auth($0).keys.secrets } ?? [:] }
     }
     var mutes: CephMap<String, HealthMute> {
         get throws {
-            try reader.value(of: StoreKey("health", "mutes"))
+            try reader.value(of: StoreKey(StorePrefix.health, "mutes"))
                 .map { try CephDecoder.decode(HealthMutes.self, from: $0).mutes } ?? [:]
         }
     }

@@ -19,7 +19,7 @@ struct StepGenerator {
     private var random: SeededRandom
     private let hasGateways: Bool
     private var count = 0
-    private let commands: [Command]
+    private let commands: [Command<Monitor>]
     private let templates: [String]
     private let variables: [String: String]
 

@@ -1,4 +1,3 @@
-import MonitorStepping
 import TestClusters
 
 typealias TestEnvironment = SteppedEnvironment

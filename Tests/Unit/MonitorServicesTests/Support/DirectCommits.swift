@@ -1,6 +1,6 @@
 import Consensus
-import MonitorStepping
 import MonitorStore
+import TestClusters
 
 @testable import MonitorServices
 

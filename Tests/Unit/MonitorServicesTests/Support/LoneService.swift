@@ -3,8 +3,8 @@ import CephCommands
 import CephEncoding
 import CephMessages
 import Consensus
-import MonitorStepping
 import MonitorStore
+import TestClusters
 import Testing
 
 @testable import MonitorServices
@@ -57,7 +57,7 @@ final class LoneService<Service: PaxosService> {
     func run(_ prefix: String, _ values: [String: CommandValue] = [:]) throws -> RequestOutcome {
         let arguments = CommandArguments(prefix: prefix, values)
         let request = try #require(Request(arguments, session: session(.client), done: { _ in }))
-        let command = try #require(request.command?.command)
+        let command = try #require(Service.commands.first { $0.prefix == prefix })
         let call = CommandCall(context: service.context, arguments: arguments, request: request)
         guard command.kind == .write else { return try command.handler(service, call) }
         return try service.change(request) { try command.handler(service, call) }

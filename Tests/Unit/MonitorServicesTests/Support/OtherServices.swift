@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephPlacement
 import Consensus
@@ -48,8 +49,8 @@ final class StubConfigKeys: ConfigKeyStore {
 
     func whenWriteable(_ action: @escaping Waiters.Action) {}
     func proposeJointly() {}
-    func set(_ key: String, to value: ByteBuffer) { changes.put(KeyValueService.valuePrefix, key, value) }
-    func erase(_ key: String) { changes.erase(KeyValueService.valuePrefix, key) }
+    func set(_ key: String, to value: ByteBuffer) { changes.put(StorePrefix.configKeys, key, value) }
+    func erase(_ key: String) { changes.erase(StorePrefix.configKeys, key) }
 
     func stored(beginningWith prefix: String) throws -> [(key: String, value: ByteBuffer)] {
         try KeyScan(of: store, beginningWith: prefix, keepsValues: true).readAll()

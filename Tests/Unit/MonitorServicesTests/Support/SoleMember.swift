@@ -1,7 +1,7 @@
 import CephCluster
 import CephCommon
 import CephEncoding
-import MonitorStepping
+import TestClusters
 
 @testable import Consensus
 @testable import MonitorServices

@@ -3,9 +3,9 @@ import CephCommands
 import CephMessages
 import CephPlacement
 import Consensus
-import MonitorStepping
 import MonitorStore
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import MonitorServices

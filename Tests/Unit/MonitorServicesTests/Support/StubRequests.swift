@@ -1,7 +1,7 @@
 import CephCommands
 import CephMessages
-import MonitorStepping
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import MonitorServices
@@ -21,10 +21,11 @@ final class StubRequests {
 
     func dispatch(_ request: Request) {
         scheduler.turn {
-            if let (command, arguments) = request.command, let (owner, service) = services.target(of: command)
+            if let arguments = request.command?.arguments, let command = Request.commands[arguments.prefix],
+                let service = command.service(services)
             {
                 let call = CommandCall(context: services.context, arguments: arguments, request: request)
-                let run = { try command.handler(owner, call) }
+                let run = { try command.handler(self.services, call) }
                 settle(request, service) { try command.kind == .read ? run() : change(service, request, run) }
             } else if let service = services.all.first(where: { $0.handles(request.message.body) }) {
                 settle(request, service) { try handleMessage(request, service) }
@@ -102,7 +103,8 @@ final class StubRequests {
 }
 
 extension Request {
-    private static let commands = Dictionary(ServiceSet.commands.map { ($0.prefix, $0) }) { first, _ in first
+    fileprivate static let commands = Dictionary(ServiceSet.commands.map { ($0.prefix, $0) }) { first, _ in
+        first
     }
 
     /// A request for a service's command; nil if no service has it.

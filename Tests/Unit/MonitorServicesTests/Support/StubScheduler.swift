@@ -1,5 +1,5 @@
 import Consensus
-import MonitorStepping
+import TestClusters
 
 @testable import MonitorServices
 

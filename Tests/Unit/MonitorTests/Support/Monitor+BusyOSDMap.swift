@@ -1,5 +1,5 @@
 import MonitorHarness
-import MonitorStepping
+import TestClusters
 import Testing
 
 @testable import CephCommands

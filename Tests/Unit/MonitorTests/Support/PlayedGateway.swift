@@ -3,7 +3,7 @@ import CephEncoding
 import CephMessages
 import Consensus
 import MonitorHarness
-import MonitorStepping
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,6 +1,5 @@
 import Monitor
 import MonitorHarness
-import MonitorStepping
 import TestClusters
 
 typealias TestEnvironment = SteppedEnvironment

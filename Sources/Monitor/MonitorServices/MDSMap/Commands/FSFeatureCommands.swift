@@ -8,7 +8,7 @@ import CephEncoding
 struct FSFeatureCommands: MDSMapCommands {
     let service: MDSMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<MDSMapService>] = [
         changeFilesystem("fs compat") { handler, filesystem, call in
             try handler.changeCompat(of: filesystem, call)
         },

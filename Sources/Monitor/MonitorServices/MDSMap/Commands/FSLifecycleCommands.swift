@@ -6,7 +6,7 @@ import CephEncoding
 struct FSLifecycleCommands: MDSMapCommands {
     let service: MDSMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<MDSMapService>] = [
 
         changeFilesystem("fs fail") { handler, filesystem, call in try handler.fail(filesystem, call) },
         change("fs rm") { try $0.removeFilesystem($1) },

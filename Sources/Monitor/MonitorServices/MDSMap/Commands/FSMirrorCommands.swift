@@ -6,7 +6,7 @@ import CephEncoding
 struct FSMirrorCommands: MDSMapCommands {
     let service: MDSMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<MDSMapService>] = [
         changeFilesystem("fs mirror enable") { handler, filesystem, _ in
             if !filesystem.mirrorInfo.isMirrored {
                 handler.pending.modifyFilesystem(filesystem.fscid) { $0.mirrorInfo.isMirrored = true }

@@ -7,7 +7,7 @@ import CephPlacement
 struct FSNewCommand: MDSMapCommands {
     let service: MDSMapService
 
-    static let commands: [Command] = [change("fs new") { try $0.newFilesystem($1) }]
+    static let commands: [Command<MDSMapService>] = [change("fs new") { try $0.newFilesystem($1) }]
 
     private var validator: FSPoolValidator { FSPoolValidator(service: service) }
 

@@ -8,7 +8,7 @@ import CephPlacement
 struct FSPoolCommands: MDSMapCommands {
     let service: MDSMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<MDSMapService>] = [
         changeFilesystem("fs add_data_pool") { handler, filesystem, call in
             try handler.addDataPool(to: filesystem, call)
         },

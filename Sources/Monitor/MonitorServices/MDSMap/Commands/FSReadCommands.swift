@@ -7,7 +7,7 @@ import CephEncoding
 struct FSReadCommands: MDSMapCommands {
     let service: MDSMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<MDSMapService>] = [
         query("fs dump") { handler, call in
             let map = try handler.mapToDump(call)
             var reply = call.reply(plain: map.text(at: call.release)) { $0.dump("fsmap", map) }

@@ -6,7 +6,7 @@ import CephEncoding
 struct FSRenameCommands: MDSMapCommands {
     let service: MDSMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<MDSMapService>] = [
         change("fs rename") { try $0.rename($1) },
         change("fs swap") { try $0.swap($1) },
     ]

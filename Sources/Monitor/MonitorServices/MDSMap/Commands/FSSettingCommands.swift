@@ -8,7 +8,7 @@ import CephTypes
 struct FSSettingCommands: MDSMapCommands {
     let service: MDSMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<MDSMapService>] = [
         changeFilesystem("fs set") { handler, filesystem, call in
             let variable = try call.arguments.string("var") ?? ""
             guard !variable.isEmpty else { throw CommandError(.invalid, "Invalid variable") }

@@ -13,7 +13,7 @@ extension MDSMapCommands {
     static func query(
         _ prefix: String,
         _ body: @escaping @Sendable (Self, CommandCall) throws -> CommandReply
-    ) -> Command {
+    ) -> Command<MDSMapService> {
         read(prefix) { handler, call in
             do {
                 var reply = try body(handler, call)
@@ -31,7 +31,7 @@ extension MDSMapCommands {
     static func change(
         _ prefix: String,
         _ body: @escaping @Sendable (Self, CommandCall) throws -> RequestOutcome
-    ) -> Command {
+    ) -> Command<MDSMapService> {
         write(prefix) { handler, call in
             let before = handler.pending
             do {
@@ -58,7 +58,7 @@ extension MDSMapCommands {
     static func changeFilesystem(
         _ prefix: String,
         _ body: @escaping @Sendable (Self, Filesystem, CommandCall) throws -> RequestOutcome
-    ) -> Command {
+    ) -> Command<MDSMapService> {
         change(prefix) { handler, call in
             let name = try call.arguments.string("fs_name") ?? ""
             guard let filesystem = handler.changeablePending(call).filesystem(named: name) else {

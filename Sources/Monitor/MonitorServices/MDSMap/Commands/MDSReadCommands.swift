@@ -6,7 +6,7 @@ import CephEncoding
 struct MDSReadCommands: MDSMapCommands {
     let service: MDSMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<MDSMapService>] = [
         query("mds stat") { handler, call in
             let map = handler.visibleMap(call)
             return call.reply(plain: map.summary) { formatter in

@@ -6,7 +6,7 @@ import CephEncoding
 struct MDSWriteCommands: MDSMapCommands {
     let service: MDSMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<MDSMapService>] = [
         change("mds freeze") { try $0.freeze($1) },
         change("mds set_state") { try $0.setState($1) },
         change("mds fail") { try $0.fail($1) },

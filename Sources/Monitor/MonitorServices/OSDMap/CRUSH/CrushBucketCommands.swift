@@ -6,7 +6,7 @@ import CephPlacement
 struct CrushBucketCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         write("osd crush add-bucket") { try $0.addBucket($1) },
         write("osd crush rename-bucket") { try $0.renameBucket($1) },
         write("osd crush move") { try $0.moveItem($1) },
@@ -19,7 +19,7 @@ struct CrushBucketCommands: OSDMapCommands {
 
     private static func removal(
         _ prefix: String, _ verb: String
-    ) -> Command {
+    ) -> Command<OSDMapService> {
         write(prefix) { handler, call in
             try handler.removeItem(call, unlinkOnly: verb == "unlink")
         }

@@ -6,7 +6,7 @@ import CephPlacement
 struct CrushClassCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         write("osd crush set-device-class") { try $0.setDeviceClass($1) },
         write("osd crush rm-device-class") { try $0.removeDeviceClass($1) },
         read("osd crush get-device-class") { try $0.deviceClasses($1) },

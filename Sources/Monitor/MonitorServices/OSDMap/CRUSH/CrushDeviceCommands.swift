@@ -6,7 +6,7 @@ import CephPlacement
 struct CrushDeviceCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         // Without an OSD the same command sets the whole map.
         write("osd crush set") { handler, call in
             guard let osd = try call.osd() else {

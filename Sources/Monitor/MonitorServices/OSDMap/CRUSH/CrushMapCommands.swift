@@ -7,7 +7,7 @@ import NIOCore
 struct CrushMapCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         read("osd getcrushmap") { handler, call in
             let map = try handler.chosenMap(call).map
             return CommandReply(

@@ -7,7 +7,7 @@ import NIOCore
 struct CrushReadCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         read("osd crush dump") { handler, call in
             call.formattedWithNewline { formatter in
                 formatter.object("crush_map") { handler.committed.crush.dump(to: &$0) }

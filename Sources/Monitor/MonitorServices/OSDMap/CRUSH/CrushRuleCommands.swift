@@ -6,7 +6,7 @@ import CephPlacement
 struct CrushRuleCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         ruleList("osd crush rule list"),
         ruleList("osd crush rule ls"),
         read("osd crush rule ls-by-class") { handler, call in
@@ -45,7 +45,7 @@ struct CrushRuleCommands: OSDMapCommands {
         write("osd crush rule rename") { try $0.renameRule($1) },
     ]
 
-    private static func ruleList(_ prefix: String) -> Command {
+    private static func ruleList(_ prefix: String) -> Command<OSDMapService> {
         read(prefix) { handler, call in
             let crush = handler.committed.crush
             let numbers = crush.rules.indices.filter { crush.rules[$0] != nil }

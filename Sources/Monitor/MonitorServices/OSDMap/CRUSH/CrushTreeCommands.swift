@@ -7,7 +7,7 @@ import CephPlacement
 struct CrushTreeCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         read("osd crush tree") { handler, call in
             let withShadows =
                 try call.arguments.boolOrString("show_shadow")

@@ -6,7 +6,7 @@ import CephPlacement
 struct CrushTunableCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         write("osd crush tunables") { handler, call in
             let name = try call.arguments.string("profile") ?? ""
             return try handler.changeCrush { crush in

@@ -6,7 +6,7 @@ import CephPlacement
 struct CrushWeightSetCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         read("osd crush weight-set ls") { handler, call in
             let keys = handler.committed.crush.chooseArgs.keys
             let pools = keys.filter { $0 >= 0 }.map { handler.committed.poolNames[$0] ?? "" }

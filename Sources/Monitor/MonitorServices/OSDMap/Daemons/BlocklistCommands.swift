@@ -6,7 +6,7 @@ import CephEncoding
 struct BlocklistCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         write("osd blocklist") { try $0.changeBlocklist($1) },
         write("osd blacklist") { try $0.changeBlocklist($1) },
         write("osd blocklist clear") { handler, _ in

@@ -7,7 +7,7 @@ import NIOCore
 struct OSDLifecycleCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         write("osd lost") { try $0.markLost($1) },
         write("osd destroy-actual") { handler, call in
             try handler.remove(call, how: .destroy)

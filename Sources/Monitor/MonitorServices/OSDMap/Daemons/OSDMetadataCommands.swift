@@ -6,9 +6,9 @@ import CephEncoding
 struct OSDMetadataCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         read("osd find") { try $0.find($1) },
-        .reading("osd metadata") { (service: OSDMapService, call) in
+        .reading("osd metadata") { service, call in
             let handler = Self(service: service)
             if let osd = try call.osd(), osd >= 0 { return .reply(try handler.showMetadata(of: osd, call)) }
             return try service.replies.reply(call, from: service) {

@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import CephPlacement
 import MonitorStore
@@ -19,7 +20,6 @@ final class OSDMetadataStore: OSDMapComponent {
 
     init(service: OSDMapService) { self.service = service }
 
-    private static let metadataPrefix = StoredOSDMetadata.prefix
     /// The fields that health checks and frequent commands need of all OSDs.
     static let summaryFields = ["ceph_version", "ceph_version_short", "hostname", "osd_objectstore"]
 
@@ -27,7 +27,7 @@ final class OSDMetadataStore: OSDMapComponent {
     func metadata(of osd: Int32) throws -> CephMap<String, String>? { try stored(osd)?.decoded() }
 
     private func stored(_ osd: Int32) throws -> StoredOSDMetadata? {
-        try store.value(of: StoreKey(Self.metadataPrefix, String(osd))).map {
+        try store.value(of: StoreKey(StorePrefix.osdMetadata, String(osd))).map {
             StoredOSDMetadata(osd: osd, bytes: $0)
         }
     }
@@ -35,7 +35,7 @@ final class OSDMetadataStore: OSDMapComponent {
     /// The metadata of all OSDs, read in one scan, because separate lookups take ten times as long.
     func allStored() throws -> [Int32: StoredOSDMetadata] {
         var all: [Int32: StoredOSDMetadata] = [:]
-        try store.forEach(prefix: Self.metadataPrefix) { _, key, value in
+        try store.forEach(prefix: StorePrefix.osdMetadata) { _, key, value in
             if let osd = Int32(String(cephBytes: key)) {
                 all[osd] = StoredOSDMetadata(osd: osd, bytes: ByteBuffer(bytes: value))
             }
@@ -66,10 +66,10 @@ final class OSDMetadataStore: OSDMapComponent {
 
     func encodeMetadata(into transaction: inout StoreTransaction) {
         for (osd, metadata) in pendingMetadata {
-            transaction.put(Self.metadataPrefix, String(osd), metadata)
+            transaction.put(StorePrefix.osdMetadata, String(osd), metadata)
         }
         for osd in pendingMetadataRemovals.sorted() {
-            transaction.erase(Self.metadataPrefix, String(osd))
+            transaction.erase(StorePrefix.osdMetadata, String(osd))
         }
     }
 

@@ -7,7 +7,7 @@ import CephPlacement
 struct OSDStateCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         stateCommand("osd down") { handler, osd, batch in handler.markDown(osd, &batch) },
         stateCommand("osd stop") { handler, osd, batch in handler.stop(osd, &batch) },
         stateCommand("osd out") { handler, osd, batch in handler.markOut(osd, &batch) },
@@ -40,7 +40,7 @@ struct OSDStateCommands: OSDMapCommands {
     private static func stateCommand(
         _ prefix: String, touchesOutOnly: Bool = false,
         _ body: @escaping @Sendable (Self, Int32, inout Batch) -> Void
-    ) -> Command {
+    ) -> Command<OSDMapService> {
         write(prefix) { handler, call in
             try handler.changeStates(call, touchesOutOnly: touchesOutOnly, body)
         }

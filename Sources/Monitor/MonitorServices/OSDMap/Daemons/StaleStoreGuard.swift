@@ -165,7 +165,7 @@ package final class StaleStoreGuard: OSDMapComponent {
             committed.osdInfos.contains(where: { $0.upFrom > 0 })
         else { return }
         unseen.add(next.epoch)
-        transaction.put(UnseenEpochs.key.prefix, UnseenEpochs.key.key, unseen.stored)
+        transaction.put(UnseenEpochs.key, unseen.stored)
     }
 
     /// Records that an OSD has connected.

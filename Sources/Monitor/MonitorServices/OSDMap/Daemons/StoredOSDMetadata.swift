@@ -1,15 +1,16 @@
+import CephCommon
 import CephEncoding
 import NIOCore
 
 /// An OSD's encoded metadata. It has about 70 fields, and decoding all of them for thousands of OSDs would stall the monitor.
 struct StoredOSDMetadata: Sendable {
-    static let prefix = "osd_metadata"
 
     let osd: Int32
     let bytes: ByteBuffer
 
     func decoded() throws -> CephMap<String, String> {
-        try CephDecoder.decode(CephMap<String, String>.self, from: bytes, named: "\(Self.prefix)/\(osd)")
+        try CephDecoder.decode(
+            CephMap<String, String>.self, from: bytes, named: "\(StorePrefix.osdMetadata)/\(osd)")
     }
 
     /// Decodes only the named fields.

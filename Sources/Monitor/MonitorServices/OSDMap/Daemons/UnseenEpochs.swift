@@ -1,3 +1,4 @@
+import CephCommon
 import CephMessages
 import Consensus
 import MonitorStore
@@ -9,7 +10,7 @@ import NIOCore
 /// map has diverged. The OSD notices when the next incremental yields the wrong checksum, and requests a full map
 /// (`request_full_map` in src/osd/OSD.cc). With that map it would delete every pool that this store lacks.
 struct UnseenEpochs {
-    static let key = StoreKey(MonitorKeys.prefix, "osdmap_unseen")
+    static let key = StoreKey(StorePrefix.monitor, "osdmap_unseen")
 
     private(set) var ranges: [ClosedRange<UInt32>] = []
     /// The OSDs seen since this monitor started, each with its initial epoch if that epoch is suspect.

@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephPlacement
 import Consensus
@@ -48,7 +49,7 @@ struct InitialOSDMap: OSDMapComponent {
 
     /// The map that mkfs was given with `--osdmap`, or the default one.
     private func initialMap() throws -> OSDMap {
-        if let given = try store.value(of: .init(MonitorKeys.mkfs, "osdmap")), given.readableBytes > 0 {
+        if let given = try store.value(of: .init(StorePrefix.mkfs, "osdmap")), given.readableBytes > 0 {
             return try OSDMap.decode(from: given)
         }
         var initial = OSDMap()

@@ -6,7 +6,7 @@ import CephPlacement
 struct OSDFlagCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] =
+    static let commands: [Command<OSDMapService>] =
         [
             write("osd pause") { handler, _ in handler.change([.pauseRead, .pauseWrite], isSet: true) },
             write("osd unpause") { handler, _ in handler.change([.pauseRead, .pauseWrite], isSet: false) },
@@ -16,7 +16,7 @@ struct OSDFlagCommands: OSDMapCommands {
             groupCommand("osd unset-group", isSet: false),
         ] + oldGroupCommands
 
-    private static let oldGroupCommands: [Command] =
+    private static let oldGroupCommands: [Command<OSDMapService>] =
         groupStates.map { oldGroupCommand($0.key, isSet: true) }
         + groupStates.map { oldGroupCommand($0.key, isSet: false) }
 
@@ -24,14 +24,14 @@ struct OSDFlagCommands: OSDMapCommands {
         "noup": .noUp, "nodown": .noDown, "noin": .noIn, "noout": .noOut,
     ]
 
-    private static func groupCommand(_ prefix: String, isSet: Bool) -> Command {
+    private static func groupCommand(_ prefix: String, isSet: Bool) -> Command<OSDMapService> {
         write(prefix) { handler, call in
             try handler.changeGroup(call, groupFlags(call), try call.arguments.strings("who"), isSet: isSet)
         }
     }
 
     /// `osd add-noup`, `osd rm-noup` and the like.
-    private static func oldGroupCommand(_ name: String, isSet: Bool) -> Command {
+    private static func oldGroupCommand(_ name: String, isSet: Bool) -> Command<OSDMapService> {
         write("osd \(isSet ? "add" : "rm")-\(name)") { handler, call in
             let flag = groupStates.first { $0.key == name }?.value ?? []
             return try handler.changeGroup(call, flag, try call.arguments.strings("ids"), isSet: isSet)

@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import CephPlacement
 import Consensus
@@ -26,7 +27,7 @@ final class OSDMapEncoder: OSDMapComponent {
         changes.modified = environment.now
         service.overrides.clean(&changes, searched: search)
         let creating = service.pgCreation.nextCreating(at: changes.modified)
-        transaction.put(PGCreation.creatingPrefix, "creating", context.encoded(creating))
+        transaction.put(StorePrefix.creatingPGs, "creating", context.encoded(creating))
         complete(&changes, creating)
         try ReleaseUpgrade(service: service).convertForNewRelease(&changes, creating, into: &transaction)
         // The quorum members and the OSDs get their map from the incremental, so the leader does too.
@@ -37,7 +38,7 @@ final class OSDMapEncoder: OSDMapComponent {
         encodeHealth(of: final, into: &transaction)
         service.metadataStore.encodeMetadata(into: &transaction)
         try service.snapshots.encodePurgedSnaps(into: &transaction)
-        if next.epoch == 1 { transaction.erase(MonitorKeys.mkfs, "osdmap") }
+        if next.epoch == 1 { transaction.erase(StorePrefix.mkfs, "osdmap") }
     }
 
     /// Adds the changes that follow from the next map as a whole.
@@ -141,7 +142,7 @@ final class OSDMapEncoder: OSDMapComponent {
             _ = try proposal.record(OSDMap.self, service.name, service.fullKey(service.lastCommitted + 1))
         }
         decodedEpoch = incremental.epoch
-        _ = try proposal.record(CreatingPGs.self, PGCreation.creatingPrefix, "creating")
+        _ = try proposal.record(CreatingPGs.self, StorePrefix.creatingPGs, "creating")
         _ = try proposal.record(OSDMapManifest.self, service.name, StoredOSDMaps.manifestKey)
     }
 

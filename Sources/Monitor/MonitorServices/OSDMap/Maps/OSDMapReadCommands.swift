@@ -5,7 +5,7 @@ import CephEncoding
 struct OSDMapReadCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         read("osd stat") { handler, call in
             call.byLinesIfPlain(
                 call.reply(plain: handler.committed.summaryText(at: handler.environment.now, withEpoch: true))
@@ -72,7 +72,7 @@ struct OSDMapReadCommands: OSDMapCommands {
         blocklistList("osd blacklist ls"),
     ]
 
-    private static func blocklistList(_ prefix: String) -> Command {
+    private static func blocklistList(_ prefix: String) -> Command<OSDMapService> {
         read(prefix) { handler, call in
             let committed = handler.committed
             func text(_ address: EntityAddress, _ time: UTime) -> String { "\(address) \(time)\n" }

@@ -8,7 +8,7 @@ import Consensus
 struct OSDMapSettingCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         write("osd setmaxosd") { try $0.setMaxOSD($1) },
         ratioCommand("osd set-full-ratio", .full),
         ratioCommand("osd set-backfillfull-ratio", .backfillFull),
@@ -47,7 +47,7 @@ struct OSDMapSettingCommands: OSDMapCommands {
 
     private static func ratioCommand(
         _ prefix: String, _ kind: OSDMapDraft.Ratio
-    ) -> Command {
+    ) -> Command<OSDMapService> {
         write(prefix) { handler, call in
             let ratio = try call.arguments.requiredFloat("ratio")
             handler.draft.setRatio(kind, to: Float(ratio))

@@ -118,7 +118,7 @@ final class StoredOSDMaps: OSDMapComponent {
     /// Unpins trimmed maps, and trims the epochs whose full maps cannot be rebuilt.
     private func repairManifest(start: UInt64, into transaction: inout StoreTransaction) {
         for version in service.firstCommitted..<start { transaction.erase(service.name, String(version)) }
-        transaction.put(service.name, "first_committed", version: start)
+        transaction.put(.firstCommitted(service.name), version: start)
         encodeManifest(trimmedTo: start, into: &transaction)
         context.clusterLog(
             .warn,

@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
@@ -24,12 +25,10 @@ final class PGCreation: OSDMapComponent {
 
     init(service: OSDMapService) { self.service = service }
 
-    static let creatingPrefix = "osd_pg_creating"
-
     func loadCreating() throws {
-        guard let value = try store.value(of: StoreKey(Self.creatingPrefix, "creating")) else { return }
+        guard let value = try store.value(of: StoreKey(StorePrefix.creatingPGs, "creating")) else { return }
         creating = try CephDecoder.decode(
-            CreatingPGs.self, from: value, named: "\(Self.creatingPrefix)/creating")
+            CreatingPGs.self, from: value, named: "\(StorePrefix.creatingPGs)/creating")
     }
 
     /// The PGs to create in the next map (`update_pending_pgs`).

@@ -5,7 +5,7 @@ import CephEncoding
 struct PGMappingCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         read("osd map") { try $0.mapObject($1) },
         read("pg map") { try $0.mapPG($1) },
         write("pg repeer") { try $0.repeer($1) },

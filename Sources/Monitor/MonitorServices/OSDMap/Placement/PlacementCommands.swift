@@ -6,7 +6,7 @@ import CephPlacement
 struct PlacementCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         write("osd pg-temp") { try $0.setPGTemp($1) },
         write("osd primary-temp") { try $0.setPrimaryTemp($1) },
         write("osd pg-upmap") { try $0.setUpmap($1) },

@@ -6,7 +6,7 @@ import CephPlacement
 struct UpmapPrimaryCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         write("osd pg-upmap-primary") { try $0.setPrimary($1) },
         write("osd rm-pg-upmap-primary") { handler, call in
             try handler.checkClientsKnowPrimaries()

@@ -5,7 +5,7 @@ import CephEncoding
 struct ErasureProfileCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         write("osd erasure-code-profile set") { try $0.setProfile($1) },
         read("osd erasure-code-profile get") { try $0.getProfile($1) },
         write("osd erasure-code-profile rm") { try $0.removeProfile($1) },

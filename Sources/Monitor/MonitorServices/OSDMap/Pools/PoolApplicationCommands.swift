@@ -6,7 +6,7 @@ import CephPlacement
 struct PoolApplicationCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         write("osd pool application enable") { handler, call in
             try handler.changeApplications(call) { try $0.enable(isSure: call.isSure()) }
         },

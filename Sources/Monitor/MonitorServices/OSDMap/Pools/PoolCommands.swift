@@ -6,7 +6,7 @@ import CephEncoding
 struct PoolCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         write("osd pool create") { try $0.createPool($1) },
         deletion("osd pool delete"),
         deletion("osd pool rm"),
@@ -16,7 +16,7 @@ struct PoolCommands: OSDMapCommands {
 
     private static func deletion(
         _ prefix: String
-    ) -> Command {
+    ) -> Command<OSDMapService> {
         write(prefix) { try $0.deletePool($1) }
     }
 

@@ -8,7 +8,7 @@ import CephTypes
 struct PoolReadCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         read("osd lspools") { handler, call in
             let names = handler.committed.pools.keys.map { ($0, handler.committed.poolNames[$0] ?? "") }
             return call.reply(plain: names.map { "\($0.0) \($0.1)" }.joined(separator: "\n")) { formatter in

@@ -7,7 +7,7 @@ import CephTypes
 struct PoolSetCommand: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [write("osd pool set") { try $0.setPoolVariable($1) }]
+    static let commands: [Command<OSDMapService>] = [write("osd pool set") { try $0.setPoolVariable($1) }]
 
     private var pgCounts: PGCountSetter { PGCountSetter(service: service) }
     private var options: PoolOptionSetter { PoolOptionSetter(service: service) }

@@ -6,7 +6,7 @@ import CephPlacement
 struct SnapshotCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         write("osd pool mksnap") { try $0.makeSnapshot($1) },
         write("osd pool rmsnap") { try $0.removeSnapshot($1) },
         write("osd pool force-remove-snap") { try $0.forceRemoveSnapshots($1) },

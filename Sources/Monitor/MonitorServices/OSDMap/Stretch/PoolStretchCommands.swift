@@ -7,7 +7,7 @@ import CephPlacement
 struct PoolStretchCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         read("osd pool stretch show") { try $0.showStretch($1) },
         write("osd pool stretch set") { try $0.stretchPool($1) },
         write("osd pool stretch unset") { try $0.unstretchPool($1) },

@@ -10,17 +10,17 @@ final class StretchCommands {
 
     init(monMaps: MonMapService, osdMaps: OSDMapService) { (self.monMaps, self.osdMaps) = (monMaps, osdMaps) }
 
-    static let commands: [Command] = [
-        .write("mon enable_stretch_mode") { (handler: StretchCommands, call) in
-            try handler.enableStretchMode(call)
-        },
-        .write("mon disable_stretch_mode") { (handler: StretchCommands, call) in
-            try handler.disableStretchMode(call)
-        },
-        .write("mon set_new_tiebreaker") { (handler: StretchCommands, call) in
-            try handler.setTiebreaker(call.arguments)
-        },
+    static let commands: [Command<StretchCommands>] = [
+        write("mon enable_stretch_mode") { try $0.enableStretchMode($1) },
+        write("mon disable_stretch_mode") { try $0.disableStretchMode($1) },
+        write("mon set_new_tiebreaker") { try $0.setTiebreaker($1.arguments) },
     ]
+
+    private static func write(_ prefix: String, _ body: @escaping Command<StretchCommands>.Handler)
+        -> Command<StretchCommands>
+    {
+        Command(prefix, .write, service: { $0.monMaps }, body)
+    }
 
     private var pending: MonMap {
         get { monMaps.pending }

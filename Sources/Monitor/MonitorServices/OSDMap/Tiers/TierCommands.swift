@@ -6,7 +6,7 @@ import CephPlacement
 struct TierCommands: OSDMapCommands {
     let service: OSDMapService
 
-    static let commands: [Command] = [
+    static let commands: [Command<OSDMapService>] = [
         write("osd tier add") { try $0.addTier($1) },
         tierRemoval("osd tier rm"),
         tierRemoval("osd tier remove"),
@@ -17,11 +17,11 @@ struct TierCommands: OSDMapCommands {
         write("osd tier add-cache") { try $0.addCache($1) },
     ]
 
-    private static func tierRemoval(_ prefix: String) -> Command {
+    private static func tierRemoval(_ prefix: String) -> Command<OSDMapService> {
         write(prefix) { try $0.removeTier($1) }
     }
 
-    private static func overlayRemoval(_ prefix: String) -> Command {
+    private static func overlayRemoval(_ prefix: String) -> Command<OSDMapService> {
         write(prefix) { try $0.removeOverlay($1) }
     }
 

@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import DatabaseReader
 import Monitor
@@ -31,13 +32,13 @@ package struct PreparedStore {
         engine = directory.engine
         defer { DatabaseDirectory.remove(folder) }
         let store = try SnapshotStore(path: directory.database)
-        let last = try store.version("paxos", "last_committed") ?? 0
+        let last = try store.version(.lastCommitted(StorePrefix.paxos)) ?? 0
         let start = last - min(Self.versionsLogged, last - 1)
         let past = try PastStore.make(from: store, at: start).store
         var log = StoreTransaction()
         for version in (start - min(start, Self.versionsKept))...start {
-            if let value = try store.value(of: StoreKey("paxos", "\(version)")) {
-                log.put("paxos", "\(version)", value)
+            if let value = try store.value(of: StoreKey(StorePrefix.paxos, "\(version)")) {
+                log.put(StorePrefix.paxos, "\(version)", value)
             }
         }
         try past.apply(log)
@@ -70,21 +71,24 @@ package struct PreparedStore {
     /// Returns a transaction that trims old versions, as the services and Paxos do.
     private static func trimming(_ store: MemoryStore) throws -> StoreTransaction {
         var transaction = StoreTransaction()
-        for prefix in ["paxos", "osdmap", "logm", "mgr", "mgrstat", "mdsmap", "auth"] {
-            guard let last = try store.version(prefix, "last_committed"), last > versionsKept,
-                let first = try store.version(prefix, "first_committed"), first > 0
+        for prefix in [
+            StorePrefix.paxos, StorePrefix.osdMap, StorePrefix.log, StorePrefix.mgr, StorePrefix.mgrStat,
+            StorePrefix.mdsMap, StorePrefix.auth,
+        ] {
+            guard let last = try store.version(.lastCommitted(prefix)), last > versionsKept,
+                let first = try store.version(.firstCommitted(prefix)), first > 0
             else { continue }
             // A monitor loads auth from the newest full version, so that version must stay.
-            let whole = prefix == "auth" ? try store.version(prefix, "full_latest") ?? 0 : .max
+            let whole = prefix == StorePrefix.auth ? try store.version(.fullLatest(prefix)) ?? 0 : .max
             let kept = min(last - versionsKept, whole)
             guard kept > first else { continue }
             for key in try store.keys(of: prefix) {
                 // logm needs the full summary of the version before the first one kept.
                 let number =
-                    UInt64(key) ?? (key.hasPrefix("full_") ? UInt64(key.dropFirst(5)).map { $0 + 1 } : nil)
+                    UInt64(key) ?? StoreKeyName.version(ofFull: key).map { $0 + 1 }
                 if let number, number < kept { transaction.erase(prefix, key) }
             }
-            transaction.put(prefix, "first_committed", version: kept)
+            transaction.put(.firstCommitted(prefix), version: kept)
         }
         return transaction
     }
@@ -107,16 +111,16 @@ package struct PreparedStore {
         _ engine: StoreEngine
     ) throws {
         let database = try engine.open(folder)
-        let first = (try past.version("paxos", "last_committed") ?? 0) + 1
+        let first = (try past.version(.lastCommitted(StorePrefix.paxos)) ?? 0) + 1
         for version in first...max(first, last) {
-            guard let value = try store.value(of: StoreKey("paxos", "\(version)")) else { continue }
+            guard let value = try store.value(of: StoreKey(StorePrefix.paxos, "\(version)")) else { continue }
             if version == first + 2 { try database.compact(from: nil, to: nil) }
             var begin = StoreTransaction()
-            begin.put("paxos", "\(version)", value)
-            begin.put("paxos", "pending_v", version: version)
+            begin.put(StorePrefix.paxos, "\(version)", value)
+            begin.put(.pendingVersion, version: version)
             try database.apply(begin)
             var commit = StoreTransaction()
-            commit.put("paxos", "last_committed", version: version)
+            commit.put(.lastCommitted(StorePrefix.paxos), version: version)
             commit.append(try StoreTransaction.decode(from: value))
             try database.apply(commit)
         }

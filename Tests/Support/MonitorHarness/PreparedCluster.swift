@@ -3,9 +3,9 @@ import CephEncoding
 import CephMessages
 import Consensus
 import Monitor
-import MonitorStepping
 import MonitorStore
 import NIOCore
+import TestClusters
 
 /// The store of a small cluster with many kinds of state. Each sequence of hostile requests starts from a
 /// copy of it.

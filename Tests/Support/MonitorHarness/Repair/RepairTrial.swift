@@ -3,12 +3,12 @@ import CephTypes
 import Consensus
 import DatabaseReader
 import Monitor
-import MonitorStepping
 import MonitorStore
 import NIOCore
 import SeededRandom
 import StoreAnalysis
 import SystemSupport
+import TestClusters
 
 /// Corrupts a store, repairs it as `monstore-tool repair` does, and compares the result with the original.
 package struct RepairTrial {
@@ -117,8 +117,8 @@ package struct RepairTrial {
 
     /// Whether `key` is an old Paxos version that the repair trimmed after recovering what it could from it.
     private func isTrimmed(_ key: StoreKey, _ store: MemoryStore) -> Bool {
-        guard key.prefix == "paxos", let version = UInt64(key.key),
-            let first = try? store.version("paxos", "first_committed")
+        guard key.prefix == StorePrefix.paxos, let version = UInt64(key.key),
+            let first = try? store.version(.firstCommitted(StorePrefix.paxos))
         else { return false }
         return version < first
     }

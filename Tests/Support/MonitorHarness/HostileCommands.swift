@@ -12,7 +12,7 @@ struct HostileCommands {
     /// The command that is being generated.
     private var subject = ""
     /// Related commands that a sequence concentrates on, so that they build on each other.
-    private let related: [Command]
+    private let related: [Command<Monitor>]
 
     init(random: SeededRandom, files: [[UInt8]]) {
         self.random = random
@@ -51,7 +51,7 @@ struct HostileCommands {
 
     private mutating func isOneIn(_ count: Int) -> Bool { Int.random(in: 0..<count, using: &random) == 0 }
 
-    private mutating func json(_ command: Command) -> String {
+    private mutating func json(_ command: Command<Monitor>) -> String {
         subject = command.prefix
         var fields = ["\"prefix\":\(Self.quoted(command.prefix))"]
         for parameter in command.signature.parameters {

@@ -4,7 +4,7 @@ import CephEncoding
 import CephMessages
 import Consensus
 import Monitor
-import MonitorStepping
+import TestClusters
 
 extension SteppedEnvironment: Environment {
     /// Creates and starts a one-monitor cluster, and commits its initial maps.

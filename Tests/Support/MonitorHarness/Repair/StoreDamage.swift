@@ -1,3 +1,4 @@
+import CephCommon
 import DatabaseReader
 import MonitorStore
 import NIOCore
@@ -106,7 +107,10 @@ package struct StoreDamage: Sendable, CustomStringConvertible {
 
     private mutating func setCounter(_ random: inout SeededRandom, _ store: PreparedStore) {
         let keys = store.contents.keys.filter {
-            ["first_committed", "last_committed", "full_latest", "pending_v"].contains($0.key)
+            [
+                StoreKeyName.firstCommitted, StoreKeyName.lastCommitted, StoreKeyName.fullLatest,
+                StoreKeyName.pendingVersion,
+            ].contains($0.key)
         }.sorted { StoreKey.precedes($0, $1) }
         guard let key = keys.randomElement(using: &random) else { return }
         let old = store.number(key) ?? 0

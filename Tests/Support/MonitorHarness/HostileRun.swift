@@ -3,10 +3,10 @@ import CephEncoding
 import CephMessages
 import Consensus
 import Monitor
-import MonitorStepping
 import MonitorStore
 import NIOCore
 import StoreAnalysis
+import TestClusters
 
 /// Runs hostile requests against one in-process monitor. It then checks that the monitor still serves other clients,
 /// that it restarts from its store, and that the store is consistent.
