@@ -31,14 +31,14 @@ extension DatabaseDirectory {
         guard ![".", ".."].contains(path.split(separator: "/").last ?? "."),
             let own = try? FileStatus(notFollowing: path), own.isDirectory,
             own.identity.device == (try? FileStatus(of: parent).identity.device),
-            access(parent.cephCString, W_OK) == 0
+            access(parent.cephCString, W_OK) == 0, let names = try? names(path)
         else { return false }
         // A bind mount has its parent's device. The kernel compares the two mounts before it refuses to rename a dot.
         guard rename("\(path)/.".cephCString, "\(parent)/.".cephCString) != 0, Errno.last != .improperLink
         else {
             return false
         }
-        return names(path).allSatisfy {
+        return names.allSatisfy {
             isData($0) || ["CURRENT", "CURRENT.new", "LOCK", "kv_backend"].contains($0)
         }
     }

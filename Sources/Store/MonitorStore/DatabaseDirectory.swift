@@ -3,25 +3,37 @@ import SystemSupport
 
 /// The files in a database directory.
 package enum DatabaseDirectory {
-    /// Lists the file names; empty if the directory cannot be read.
-    static func names(_ path: String) -> [String] { (try? namesOfFiles(in: path)) ?? [] }
-
-    /// Lists the file names for a copy. An unreadable directory must not pass for an empty one there.
-    static func allNames(_ path: String) throws -> [String] {
+    /// Lists the file names.
+    static func names(_ path: String) throws -> [String] {
         try translated { try FileSystem.names(in: path) }
     }
 
+    /// Lists the file names; empty if there is no such directory. An unreadable directory may hold a store, and is an error.
+    static func namesIfPresent(_ path: String) throws -> [String] {
+        do {
+            return try FileSystem.names(in: path)
+        } catch {
+            guard error.code == .noSuchFileOrDirectory || error.code == .notDirectory else {
+                throw StoreError(error)
+            }
+            return []
+        }
+    }
+
+    /// Lists the file names for an estimate or a cleanup; empty if the directory cannot be read.
+    static func readableNames(_ path: String) -> [String] { (try? names(path)) ?? [] }
+
     /// The total size of the engine's files whose names end in `suffix`.
     package static func size(of path: String, suffix: String = "") -> UInt64 {
-        names(path).filter { $0.hasSuffix(suffix) && (isData($0) || $0 == "CURRENT") }.compactMap {
+        readableNames(path).filter { $0.hasSuffix(suffix) && (isData($0) || $0 == "CURRENT") }.compactMap {
             try? FileStatus(of: "\(path)/\($0)")
         }
         .filter(\.isRegularFile).reduce(0) { $0 + UInt64($1.size) }
     }
 
     /// The names, sizes and modification times of the engine's files. Every write changes it, and so does opening for writing.
-    package static func fingerprint(of path: String) -> String {
-        names(path).filter { isData($0) && !$0.hasPrefix("LOG") }.sorted().map { name in
+    package static func fingerprint(of path: String) throws -> String {
+        try namesIfPresent(path).filter { isData($0) && !$0.hasPrefix("LOG") }.sorted().map { name in
             let status = try? FileStatus(of: "\(path)/\(name)")
             return
                 "\(name) \(status?.size ?? -1) \(status?.modified.seconds ?? 0).\(status?.modified.nanoseconds ?? 0)\n"
@@ -38,15 +50,15 @@ package enum DatabaseDirectory {
 
     /// Whether RocksDB's newest record of its options says that it compresses tables with Snappy.
     package static func usesSnappy(_ path: String) -> Bool {
-        guard let name = names(path).filter({ $0.hasPrefix("OPTIONS-") }).max() else { return false }
+        guard let name = readableNames(path).filter({ $0.hasPrefix("OPTIONS-") }).max() else { return false }
         let text = contentsIfReadable(of: "\(path)/\(name)", limit: 64 << 10) ?? []
         return text.firstRange(of: Array(" compression=kSnappyCompression".utf8)) != nil
     }
 
     /// The engine that last wrote the database; nil if the directory holds none. RocksDB always leaves an
     /// IDENTITY file.
-    package static func engine(of path: String) -> StoreEngine? {
-        let names = names(path)
+    package static func engine(of path: String) throws -> StoreEngine? {
+        let names = try namesIfPresent(path)
         guard names.contains("CURRENT") else { return nil }
         return names.contains { $0 == "IDENTITY" || $0.hasPrefix("OPTIONS-") } ? .rocksdb : .leveldb
     }
@@ -54,7 +66,7 @@ package enum DatabaseDirectory {
     /// Refuses a database of the other engine. RocksDB would open some LevelDB databases, and abort on
     /// others.
     static func refuseOther(than engine: StoreEngine, _ path: String) throws {
-        guard let found = self.engine(of: path), found != engine else { return }
+        guard let found = try self.engine(of: path), found != engine else { return }
         throw StoreError(
             .unsupported,
             "\(path) holds a \(found.name) database, not a \(engine.name) database: the kv_backend "
@@ -65,7 +77,7 @@ package enum DatabaseDirectory {
     package static func remove(_ path: String) {
         // A link would lead to another directory's files.
         guard FileSystem.linkTarget(of: path) == nil else { return }
-        for name in names(path) {
+        for name in readableNames(path) {
             do {
                 try FileSystem.remove("\(path)/\(name)")
             } catch {

@@ -172,13 +172,15 @@ public struct MonitorDirectory: Sendable {
     /// files.
     public var engine: StoreEngine {
         if let engine = backend.flatMap(StoreEngine.init) { return engine }
-        return DatabaseDirectory.engine(of: database) ?? .leveldb
+        // Opening the database reports a directory that cannot be read.
+        return (try? DatabaseDirectory.engine(of: database)) ?? .leveldb
     }
 
     /// A name that Ceph never had, next to a database of a known engine, means that `kv_backend` is corrupt.
     private func refuseOtherBackends() throws {
         guard let backend, StoreEngine(rawValue: backend) == nil else { return }
-        guard ["memdb", "kinetic"].contains(backend) || DatabaseDirectory.engine(of: database) == nil else {
+        guard try ["memdb", "kinetic"].contains(backend) || DatabaseDirectory.engine(of: database) == nil
+        else {
             return
         }
         throw StoreError(

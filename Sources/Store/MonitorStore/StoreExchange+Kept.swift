@@ -15,7 +15,7 @@ extension StoreExchange {
         do {
             try translated {
                 try FileSystem.makeDirectory(newDatabase, mode: 0o755)
-                for name in try DatabaseDirectory.allNames(source)
+                for name in try DatabaseDirectory.names(source)
                 where DatabaseDirectory.isData(name) || name == "CURRENT" || isLinked(name) {
                     let transfer = isLinked(name) ? DatabaseDirectory.linkOrCopy : DatabaseDirectory.copy
                     try transfer(name, source, newDatabase)
@@ -39,7 +39,7 @@ extension StoreExchange {
     /// - Throws: ``StoreError`` if a monitor is running on the directory, or the store's engine has changed
     ///   since.
     public static func putBack(_ kept: String, in directory: MonitorDirectory) throws -> String {
-        if let engine = DatabaseDirectory.engine(of: kept), engine != directory.engine {
+        if let engine = try DatabaseDirectory.engine(of: kept), engine != directory.engine {
             throw StoreError(
                 .unsupported,
                 "\(kept) is a \(engine.name) database, and the store has been converted since: convert it back first"
@@ -79,7 +79,7 @@ extension StoreExchange {
     /// The numbers of the names `START-N` that are taken, in order. Some may have been removed.
     private static func numbers(after start: String) -> [UInt32] {
         let name = (start.split(separator: "/").last ?? "") + "-"
-        return DatabaseDirectory.names(FileSystem.parent(of: start)).compactMap { found in
+        return DatabaseDirectory.readableNames(FileSystem.parent(of: start)).compactMap { found in
             found.hasPrefix(name) ? UInt32(found.dropFirst(name.count)) : nil
         }.filter { $0 < .max }.sorted()
     }

@@ -144,7 +144,7 @@ public final class StoreExchange {
         let unfinished = UnfinishedDirectory.path(for: newDatabase)
         try FileSystem.makeDirectory(unfinished, mode: 0o700)
         defer { DatabaseDirectory.remove(unfinished) }
-        for name in try DatabaseDirectory.allNames(directory.database)
+        for name in try DatabaseDirectory.names(directory.database)
         where DatabaseDirectory.isData(name) || name == "CURRENT" {
             try DatabaseDirectory.linkOrCopy(name, from: directory.database, to: unfinished)
         }

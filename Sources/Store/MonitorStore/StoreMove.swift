@@ -31,7 +31,7 @@ package final class StoreMove {
 
     /// The free space that the disk will have without the database. Tables that a kept database shares stay allocated.
     package var spaceWithoutDatabase: UInt64 {
-        let files = DatabaseDirectory.names(database).filter(DatabaseDirectory.isData)
+        let files = DatabaseDirectory.readableNames(database).filter(DatabaseDirectory.isData)
             .compactMap { try? FileStatus(of: "\(database)/\($0)") }
         return files.filter { $0.linkCount == 1 }.reduce(DiskSpace(of: database)?.free ?? 0) {
             $0 + UInt64($1.size)
@@ -111,9 +111,9 @@ package final class StoreMove {
 
     private func replaceFiles(withThoseOf source: String) throws {
         let access = try StoreAccess(ofDatabase: database)
-        let names = try DatabaseDirectory.allNames(source).filter(DatabaseDirectory.isData)
+        let names = try DatabaseDirectory.names(source).filter(DatabaseDirectory.isData)
         let current = try translated { try FileSystem.contents(of: "\(source)/CURRENT", limit: 4096) }
-        for name in try DatabaseDirectory.allNames(database) where DatabaseDirectory.isData(name) {
+        for name in try DatabaseDirectory.names(database) where DatabaseDirectory.isData(name) {
             try step { try FileSystem.remove("\(database)/\(name)") }
         }
         // Some file systems reuse freed blocks only after a commit of their journal.
@@ -124,7 +124,9 @@ package final class StoreMove {
                 try access.apply(toFile: "\(database)/\(name)")
             }
         }
-        if let engine = DatabaseDirectory.engine(of: source) { try step { try directory.setBackend(engine) } }
+        if let engine = try DatabaseDirectory.engine(of: source) {
+            try step { try directory.setBackend(engine) }
+        }
         try step { try FileSystem.syncDirectory(database) }
         try step { try access.replace("\(database)/CURRENT", with: current) }
     }

@@ -13,7 +13,7 @@ final class UnfinishedDirectory {
         try DatabaseDirectory.refuseMountPoint(wanted)
         self.wanted = wanted
         path = Self.path(for: wanted)
-        guard DatabaseDirectory.names(wanted).isEmpty else {
+        guard try DatabaseDirectory.namesIfPresent(wanted).isEmpty else {
             throw StoreError(
                 .inputOutput, "\(wanted) already contains a store: give a path that does not exist yet")
         }

@@ -241,6 +241,16 @@ import Testing
         #expect(!DatabaseDirectory.isUnfinished(directory.path))
     }
 
+    /// A link to itself cannot be listed even by root.
+    @Test func `A directory that cannot be listed is not taken for one without a store`() throws {
+        let directory = try TemporaryDirectory()
+        let path = "\(directory.path)/store.db"
+        #expect(try DatabaseDirectory.engine(of: path) == nil)
+        try Program.run("ln", ["-s", "store.db", path])
+        #expect(throws: StoreError.self) { try DatabaseDirectory.engine(of: path) }
+        #expect(throws: StoreError.self) { try DatabaseDirectory.fingerprint(of: path) }
+    }
+
     @Test func `A store with an unsupported backend is rejected with the backend's name`() throws {
         let directory = try TemporaryDirectory()
         _ = try MonitorDirectory.create(path: "\(directory.path)/mon.a")

@@ -17,8 +17,13 @@ package struct ReleaseChoice: MonitorComponent {
     package init(monitor: Monitor) { self.monitor = monitor }
 
     private var storedDeclined: CephRelease? {
-        (try? monitor.services.keyValues.storedValue(Self.declinedKey)).flatMap {
-            CephRelease(name: $0.cephText)
+        do {
+            return try monitor.services.keyValues.storedValue(Self.declinedKey).flatMap {
+                CephRelease(name: $0.cephText)
+            }
+        } catch {
+            // Raising min_mon_release cannot be undone, so an unreadable choice declines the upgrade.
+            return monitor.installedVersion?.release ?? .newest
         }
     }
 

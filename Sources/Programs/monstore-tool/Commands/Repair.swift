@@ -54,7 +54,7 @@ struct Repair: ParsableCommand, StoreWritingCommand {
     private func writeCopy() throws {
         let began = ContinuousClock.now
         let directory = try store.directory
-        let origin = DatabaseDirectory.fingerprint(of: directory.database)
+        let origin = try DatabaseDirectory.fingerprint(of: directory.database)
         let before = try CheckReport(of: directory)
         var output = Output()
         guard before.findings.contains(where: \.isRepairable) else {

@@ -16,7 +16,7 @@ struct RepairedCopy {
 
     /// - Returns: the directory that keeps the old database, and the old versions of the files that have changed.
     func install() throws -> String {
-        let engine = DatabaseDirectory.engine(of: copy.database) ?? copy.engine
+        let engine = try DatabaseDirectory.engine(of: copy.database) ?? copy.engine
         let exchange = try StoreExchange(
             original, by: engine, newSuffix: "converting", keptSuffix: "before-repair")
         try refuseUnfitCopy()
@@ -48,7 +48,7 @@ struct RepairedCopy {
         guard Set(clusters).count < 2 else { throw refusal("it belongs to another cluster") }
         // The files tell this even of a store that is too corrupt to be read.
         guard
-            FileSystem.text(of: Self.originFile(in: copy))
+            try FileSystem.text(of: Self.originFile(in: copy))
                 != DatabaseDirectory.fingerprint(of: original.database)
         else {
             return
@@ -64,7 +64,7 @@ struct RepairedCopy {
 
     /// The fsid in a store, which may be too corrupt to be opened.
     private static func cluster(of directory: MonitorDirectory) throws -> [UInt8]? {
-        let key = StoreKey("monitor", "cluster_uuid")
+        let key = StoreKey.clusterUUID
         if let value = try? SnapshotStore(path: directory.database).value(of: key) {
             return Array(value.readableBytesView)
         }
