@@ -4,6 +4,8 @@ import NIOCore
 ///
 /// All integers are little-endian. The input is untrusted: each length is checked against the remaining bytes
 /// before anything is allocated, and every failure is a ``CephDecodingError``.
+///
+/// An error gets its field path while it propagates, so successful decoding pays nothing for it.
 public struct CephDecoder {
     /// The writer's feature bits. Few records need them for reading.
     public var features: CephFeatures

@@ -38,6 +38,8 @@ extension String: CephOrdered {
 
 /// A std::map: keys in C++'s order, kept in a sorted array (maps here are read far more often than
 /// changed, and decoding appends). On the wire: count u32, then key and value in order.
+///
+/// It is not a `Collection`: with integer keys, subscripting by position and by key would be confused.
 public struct CephMap<Key: CephOrdered, Value> {
     public typealias Element = (key: Key, value: Value)
     /// The pairs in order.

@@ -14,6 +14,7 @@ extension ConnectionHandler {
         lastActivity = .now()
         counters.sentBytes.add(bytes.readableBytes)
         writtenBytes += bytes.readableBytes
+        // NIO's channel gets only the bytes that the kernel does not accept at once.
         // A direct write must not overtake pending writes. A closed socket's descriptor may have been reused.
         if unfinishedWrites == 0, let descriptor, context.channel.isActive {
             let sent = bytes.withUnsafeReadableBytes {

@@ -6,6 +6,11 @@ import StoreAnalysis
 import SystemSupport
 
 /// A directory of segments, which hold every state of a cluster's monitors since `monctl follow` started.
+///
+/// A segment is a copy of the store followed by commits, so it is a backup by itself, and the daily copy
+/// bounds the work to reconstruct a state. Frame headers list the keys that their records change, so the
+/// headers alone define the store at any time. The rest of a header is never encrypted, so that a follower
+/// without the decryption key can resume.
 package final class Archive {
     package let path: String
     /// The segments that still have states, oldest first.

@@ -3,6 +3,10 @@
 /// can prevent that). Read-only mounts, and stores that a running process writes to, can therefore be read.
 ///
 /// The snapshot keeps its files open until it and all of its cursors are released.
+///
+/// The libraries cannot do this. LevelDB always takes the lock and replays its log into a new table, and
+/// RocksDB fails while a writer deletes files. A snapshot reads CURRENT and the MANIFEST, opens every live
+/// file, and starts again if the MANIFEST has grown meanwhile.
 public final class DatabaseSnapshot: Sendable {
     private static let mostTries = 50
     /// The total read-ahead memory of one cursor, shared by its child cursors.

@@ -7,6 +7,10 @@ import SystemSupport
 /// LevelDB's own compaction moves everything down level by level on one thread, and so reads, compresses and
 /// writes much of the data several times. A rewrite needs free space for the live data; in
 /// return, the old files stay untouched until the new ones are durable.
+///
+/// The tables, the MANIFEST and the directory are synced before one rename replaces CURRENT, and the old
+/// files are deleted last. The lock is held throughout. The tables go to the first level that is large enough
+/// for them, so LevelDB has nothing to compact when it opens the store.
 package enum DatabaseRewrite {
     package enum Outcome: Sendable {
         case done

@@ -3,6 +3,9 @@ import Glibc
 import SystemSupport
 
 /// The owner and modes of a store. The monitor runs as that owner, while its tools usually run as root.
+///
+/// Tools that write switch their file system user to the owner, so that even a killed command leaves no file
+/// that belongs to root.
 package struct StoreAccess {
     private let directory: FileStatus
     private let fileMode: UInt32

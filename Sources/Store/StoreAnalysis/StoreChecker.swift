@@ -8,6 +8,9 @@ import NIOCore
 ///
 /// The first pass reads every key in database order and keeps only version numbers. The later checks look up
 /// one or two values at a time, which bounds memory use.
+///
+/// Loops iterate over existing versions, never between two counters, because a corrupt counter may be 2^64 -
+/// 1.
 package struct StoreChecker {
     let reader: any KeyValueReader
     let files: SmallFiles?

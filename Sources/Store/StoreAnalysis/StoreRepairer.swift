@@ -5,6 +5,8 @@ import NIOCore
 
 /// Applies the repairs that a check suggests, stage by stage, and checks again after each stage until no
 /// repair is left. Repairs of files outside the database are left to the caller.
+///
+/// The order of the stages recovers values from the Paxos log before any Paxos version is erased.
 package struct StoreRepairer {
     let store: any KeyValueReader
     private let files: StoreChecker.SmallFiles?

@@ -2,6 +2,8 @@ import CephEncoding
 
 /// The accepting side's decision about a peer that it knows already (`handle_existing_connection` and
 /// `handle_reconnect` in src/msg/async/ProtocolV2.cc, `handle_connect_message_2` in ProtocolV1.cc).
+///
+/// It is a pure function, so that each race between two sockets is one test case.
 enum SessionRules {
     /// The state of the peer's current connection.
     struct Existing: Hashable, Sendable {

@@ -1,7 +1,8 @@
 import COpenSSL
 import CephAuth
 
-/// An AES-128-GCM key that is ready for use, in one direction.
+/// An AES-128-GCM key that is ready for use, in one direction. Most frames are so small that the key schedule would
+/// cost more than the encryption.
 ///
 /// - Note: `@unchecked`: each operation changes the context. It belongs to one ``FrameCipher``, and that to one socket,
 ///   whose event loop calls it.

@@ -13,6 +13,9 @@ import NIOCore
 /// reports and of which counters. When the connection breaks or another manager becomes active, a new session
 /// begins, no sooner than `mgr_connect_retry_interval` after the previous one began. Unanswered commands are
 /// then resent.
+///
+/// The monitor checks a client's capabilities before it relays a command, because the manager trusts monitors
+/// completely.
 package final class ManagerClient {
     /// The state of an open session.
     struct Link {

@@ -7,6 +7,9 @@ import MonitorServices
 ///
 /// A request that has to wait or be forwarded later takes this path again from the start. It is still
 /// executed only once (``RequestForwarder/answerIfApplied(_:)``) and gets only one reply (`Request.claimReply`).
+///
+/// A waiting request is dropped when its client disconnects, as in Ceph. The client may have resent it to
+/// another monitor, and a late second run could undo newer changes.
 final class RequestGate: MonitorComponent {
     unowned let monitor: Monitor
     /// The request whose handler is running.

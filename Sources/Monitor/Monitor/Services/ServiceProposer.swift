@@ -3,6 +3,10 @@ import MonitorServices
 import MonitorStore
 
 /// Turns the services' pending states into the next Paxos proposal.
+///
+/// Each proposal is first decoded as a member would decode it, because an undecodable committed value would
+/// crash every monitor permanently. If that fails, unrelated services still commit, so that one broken
+/// service cannot stop the rotation of keys.
 final class ServiceProposer: MonitorComponent {
     unowned let monitor: Monitor
     /// Set while more messages are queued. Proposals wait until the flag is cleared, so that they share a

@@ -12,6 +12,9 @@ import SystemSupport
 
 /// Connects the messenger's loops with the monitor's: incoming messages become turns, and outgoing messages are
 /// routed to their connections.
+///
+/// The monitor's own loop serves the sockets of other monitors and of the first few peers, because a message
+/// from another thread costs two wake-ups.
 final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     // Unchecked: `monitor` and `isPollingPaused` are only touched on `loop`; the rest is locked or set before
     // the first connection.

@@ -16,6 +16,10 @@ import NIOCore
 ///
 /// MDS daemons send beacons. The leader assigns ranks to standbys, and takes ranks away from daemons whose beacons
 /// stop.
+///
+/// An MDS that loses its rank must stop writing, so it is blocklisted in the same Paxos value. Such a change
+/// waits while the osdmap accepts none. `ceph-mon` aborts on a map that has `FSMap.problems`; here a command
+/// that would create one is refused.
 package final class MDSMapService: ServiceState, PaxosService {
     static let metadataKey = "last_metadata"
 

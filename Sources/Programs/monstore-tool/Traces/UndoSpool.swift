@@ -5,6 +5,8 @@ import SystemSupport
 
 /// The file that holds the reverting transactions of a running command, oldest first. If the command is killed, it
 /// has the only copy of the old values.
+///
+/// `replay-trace` replays a spool backwards. Ceph's tool would replay it in the wrong order.
 final class UndoSpool {
     private let file: OpenFile
     /// The position of each reverting transaction in the file.

@@ -3,6 +3,9 @@
 ///
 /// If the newest write to a key is lost, an older value can reappear. ``mayBeOld(sequence:)`` and
 /// ``hasLostTables`` report when that is possible.
+///
+/// LevelDB's own repair is no substitute: it ignores the checksums of logs, so a flipped bit would overwrite
+/// a good value.
 package final class DatabaseSalvage {
     private let memTable = MemTable()
     private var tables: [SalvagedTable] = []

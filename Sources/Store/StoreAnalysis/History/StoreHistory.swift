@@ -5,6 +5,11 @@ import CephPlacement
 import MonitorStore
 
 /// The history of a cluster, from the versions in its monitor's store, with all services merged in time order.
+///
+/// Only the previous state of each service is kept. A version is described by comparing the two states, so
+/// that incrementals and full maps give the same result. A version without a timestamp gets an estimate
+/// (``PaxosOrder``), marked with `~`. The versions of one service keep their order even if the clock was set
+/// back.
 package struct StoreHistory {
     /// Services with a history, in the order in which events of the same time are shown.
     package static let services = [

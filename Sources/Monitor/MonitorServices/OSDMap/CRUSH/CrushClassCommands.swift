@@ -82,6 +82,7 @@ struct CrushClassCommands: OSDMapCommands {
         osds.sorted().map(String.init).joined(separator: ",")
     }
 
+    /// An OSD that only confirms its class at boot makes no epoch. In Ceph, each such epoch carries the whole CRUSH map.
     private func setDeviceClass(_ call: CommandCall) throws -> RequestOutcome {
         guard let name = try call.arguments.string("class") else { throw CommandError.plain(.invalid) }
         return try changeCrush { crush in

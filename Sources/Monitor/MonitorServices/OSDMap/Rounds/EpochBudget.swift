@@ -5,6 +5,9 @@ import Consensus
 ///
 /// An epoch may always follow about one interval after the previous one, as in Ceph. An earlier one takes a token. Each cause has
 /// tokens of its own, so that a backfill does not delay a command or a failure.
+///
+/// Both the burst and the rate follow the number of OSDs that must apply an epoch, so a cluster without
+/// running OSDs never waits.
 struct EpochBudget {
     /// The reasons for an epoch, most urgent first.
     enum Cause: CaseIterable {
