@@ -1,47 +1,21 @@
 """Commands and queries for a cephadm cluster on the hosts that the script `hosts` runs."""
 
+import contextlib
 import json
-import subprocess
+import shutil
+import signal
+import sys
 import time
-from collections.abc import Callable
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
+
+from lab.commands import Failure, attempt, progress, require, wait_for
 
 HERE = Path(__file__).resolve().parent
 HOSTS = ["h1", "h2", "h3"]
 # Runs the client, so it is never rebooted. It is part of the cluster only in the stage `add-and-drain`.
 SPARE_HOST = "h4"
-
-
-class Failure(Exception):
-    """A command failed, or the cluster did not behave as expected."""
-
-
-def progress(message: str) -> None:
-    print(f"{time.strftime('%T')} {message}", flush=True)
-
-
-def require(condition: object, message: str) -> None:
-    if not condition:
-        raise Failure(message)
-
-
-def address(host: str) -> str:
-    return f"10.77.0.{host.removeprefix('h')}"
-
-
-def wait_for(what: str, condition: Callable[[], object], seconds: int = 600) -> None:
-    """Polls until the condition is true. Commands may fail meanwhile, because monitors and managers restart."""
-    deadline = time.monotonic() + seconds
-    while True:
-        cause = ""
-        try:
-            if condition():
-                return
-        except Failure as failure:
-            cause = f": {failure}"
-        require(time.monotonic() < deadline, f"timeout after {seconds} s waiting for {what}{cause}")
-        time.sleep(2)
 
 
 class Cluster:
@@ -50,13 +24,9 @@ class Cluster:
 
     def hosts(self, command: str, *arguments: str, stdin: bytes = b"", seconds: int = 900) -> str:
         """Runs a command of the script `hosts`, and appends its output to commands.log."""
-        words = [str(HERE / "hosts"), command, str(self._directory), *arguments]
         description = " ".join([command, *arguments])
-        try:
-            result = subprocess.run(words, input=stdin, capture_output=True, timeout=seconds, check=False)
-        except subprocess.TimeoutExpired:
-            raise Failure(f"`{description}` did not finish in {seconds} s") from None
-        output, errors = result.stdout.decode(errors="replace"), result.stderr.decode(errors="replace")
+        result = attempt(HERE / "hosts", command, self._directory, *arguments, stdin=stdin, seconds=seconds)
+        output, errors = result.stdout, result.stderr
         with (self._directory / "commands.log").open("a") as log:
             log.write(f"{time.strftime('%T')} {description}: {result.returncode}\n{output[:20000]}{errors}\n")
         require(result.returncode == 0, f"`{description}` failed with status {result.returncode}: {(errors or output)[-2000:]}")
@@ -116,3 +86,22 @@ class Cluster:
         for host in HOSTS:
             exits = self.shell(host, "journalctl --output cat --unit 'ceph-*@mon.*' | grep 'Main process exited' || true")
             require(not exits, f"mon.{host} has crashed: {exits}")
+
+
+@contextlib.contextmanager
+def cluster_in(directory: Path, keeps_hosts: bool) -> Iterator[Cluster]:
+    """Reports the result of a test, and destroys its hosts afterwards. Their files stay after a failure."""
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit("terminated"))
+    cluster = Cluster(directory)
+    try:
+        yield cluster
+    except Failure as failure:
+        sys.exit(f"FAILED: {failure}\ncommands.log and the hosts' files are in {directory}")
+    finally:
+        if keeps_hosts:
+            progress(f"the hosts still run; stop them with: {HERE / 'hosts'} destroy {directory}")
+        else:
+            cluster.hosts("destroy")
+    if not keeps_hosts:
+        shutil.rmtree(directory)
+    progress("passed")

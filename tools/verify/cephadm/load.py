@@ -3,7 +3,9 @@
 import itertools
 import json
 
-from cluster import HERE, HOSTS, SPARE_HOST, Cluster, address, progress, wait_for
+from cluster import HERE, HOSTS, SPARE_HOST, Cluster
+from lab.commands import progress, wait_for
+from lab.machines import address
 
 
 class Load:

@@ -3,9 +3,9 @@
 import re
 from pathlib import Path
 
-from cluster import HERE, require
+from lab.commands import REPOSITORY, require
 
-PAGES = HERE.parents[2] / "docs/operating"
+PAGES = REPOSITORY / "docs/operating"
 # Every command in a code block of these pages must be run.
 TASK_PAGES = ("create", "replace", "add-and-remove", "backup", "move", "upgrade", "older-clients", "full-disks")
 

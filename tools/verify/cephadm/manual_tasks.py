@@ -1,6 +1,6 @@
 """The tasks of the operator's manual. Each begins and ends with the monitors a, b and c in a quorum."""
 
-from cluster import require, wait_for
+from lab.commands import require, wait_for
 from package_site import HOST_OF, Site
 
 EMERGENCY = "monitors-are-dead"

@@ -3,7 +3,8 @@
 import shlex
 from pathlib import Path
 
-from cluster import HOSTS, SPARE_HOST, Cluster, require, wait_for
+from cluster import HOSTS, SPARE_HOST, Cluster
+from lab.commands import require, wait_for
 from load import Load
 from manual import Manual
 from recovery import allow_ssh

@@ -4,7 +4,9 @@ import re
 from collections.abc import Callable
 from functools import partial
 
-from cluster import HOSTS, Cluster, Failure, address, progress, require, wait_for
+from cluster import HOSTS, Cluster
+from lab.commands import Failure, progress, require, wait_for
+from lab.machines import address
 from load import Load
 from stages import INITIAL_CONFIGURATION, require_swift_monitors
 

@@ -4,7 +4,8 @@ import random
 import statistics
 import time
 
-from cluster import HOSTS, Cluster, progress, require, wait_for
+from cluster import HOSTS, Cluster
+from lab.commands import progress, require, wait_for
 from stages import wait_until_reconfigured
 
 SECONDS_BETWEEN_RESTARTS = 300

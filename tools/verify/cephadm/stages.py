@@ -3,7 +3,9 @@
 import json
 from datetime import datetime
 
-from cluster import HOSTS, SPARE_HOST, Cluster, address, progress, require, wait_for
+from cluster import HOSTS, SPARE_HOST, Cluster
+from lab.commands import progress, require, wait_for
+from lab.machines import address
 from load import Load
 
 # Without these settings, health depends on this machine's free disk space, memory and speed. Debian's manager
