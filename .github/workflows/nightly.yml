@@ -20,3 +20,47 @@ jobs:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$PWD"
       - run: tools/test --all
+
+  # These checks need further tools or a build of their own, or they change fixtures.
+  check:
+    name: ${{ matrix.name }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: quick start
+            run: tools/verify/quick-start
+          - name: image
+            conda: docker-compose
+            run: |
+              apt-get install -y --no-install-recommends podman crun netavark aardvark-dns iptables
+              PATH=$PATH:/opt/conda/envs/tools/bin tools/verify/image
+          - name: Kubernetes
+            conda: kubernetes-server=1.34 kubernetes-client=1.34 etcd
+            run: |
+              apt-get install -y --no-install-recommends podman help2man
+              tools/release --untested
+              tools/verify/kubernetes /opt/conda/envs/tools/bin
+          - name: replies in Ceph's tests
+            run: |
+              swift build --product swift-ceph-mon
+              tools/qa/run --record unit:auth
+              tools/qa/run unit:auth
+              tools/qa/compare-replies
+    container:
+      image: swift:6.3-bookworm
+      # overlayfs cannot have its upper directory on the container's own overlayfs, so the temporary directories are volumes.
+      options: --privileged --init --volume /dev:/dev --volume /tmp --volume /var/tmp --volume /var/cache/swift-ceph-mon
+    steps:
+      - uses: actions/checkout@v4
+      - run: git config --global --add safe.directory "$PWD"
+      - run: tools/setup --tests
+      - if: matrix.conda
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          environment-name: tools
+          micromamba-root-path: /opt/conda
+          create-args: -c conda-forge ${{ matrix.conda }}
+      - run: ${{ matrix.run }}

@@ -150,7 +150,7 @@ class Writer(threading.Thread):
                 if self.snapshots and self.done % 40 == 0 and len(self.taken) < 5:
                     self.take_snapshot()
                 time.sleep(self.pause)
-        except Exception as error:  # whatever it is: a client must never see one
+        except Exception as error:  # noqa: BLE001, a client must never see any error
             violations.append(f"writing {self.doing} failed: {error!r}")
 
     def take_snapshot(self):
@@ -210,7 +210,7 @@ class Reader(threading.Thread):
             target = self.random.choice(self.objects)
             try:
                 target.check(self.ioctx, "a read")
-            except Exception as error:
+            except Exception as error:  # noqa: BLE001, a client must never see any error
                 violations.append(f"reading {target.pool}/{target.name} failed: {error!r}")
                 return
             time.sleep(self.pause)
@@ -358,6 +358,6 @@ for line in sys.stdin:
     given = json.loads(line)
     try:
         reply = requests[given["do"]](given)
-    except Exception as error:
+    except Exception as error:  # noqa: BLE001, the test reports it
         reply = {"error": repr(error)}
     print(json.dumps(reply), flush=True)
