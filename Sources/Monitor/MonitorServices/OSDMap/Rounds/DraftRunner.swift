@@ -61,10 +61,11 @@ final class DraftRunner: OSDMapComponent {
     private func attempt<Value>(_ change: () throws -> Value) -> Result<Value, any Error> {
         close()
         effects = []
+        let result = Result(catching: change)
+        guard result.keepsDraft else { return result }
         return Result {
-            let value = try change()
             try service.check(&draft)
-            return value
+            return try result.get()
         }
     }
 
@@ -96,7 +97,9 @@ extension Result<RequestOutcome, any Error> {
         default: nil
         }
     }
+}
 
+extension Result where Failure == any Error {
     /// A handler that waits for a commit may have added something that it needs, such as a default profile.
     fileprivate var keepsDraft: Bool {
         switch self {
