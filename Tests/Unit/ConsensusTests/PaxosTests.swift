@@ -20,6 +20,20 @@ import Testing
         #expect(network.members.allSatisfy { $0.paxos.lastCommitted == 2 && $0.refreshed.last == ["test"] })
     }
 
+    @Test func `every member counts its start, and each round once`() {
+        let before = network.members.map(\.paxos.counters)
+        #expect(before.map { $0.startsAsLeader > 0 } == [true, false, false])
+        #expect(before.map { $0.startsAsPeon > 0 } == [false, true, true])
+        network[0].propose("two")
+        network.run(0.1)
+        for (old, new) in zip(before, network.members.map(\.paxos.counters)) {
+            #expect(new.begins == old.begins + 1)
+            #expect(new.begun.keys.count == old.begun.keys.count + 1)
+            #expect(new.commits == old.commits + 1)
+            #expect(new.refreshes == old.refreshes + 1)
+        }
+    }
+
     @Test func `a majority is not enough to commit while a quorum member has not accepted`() {
         network.isolated = [2]
         network[0].propose("two")

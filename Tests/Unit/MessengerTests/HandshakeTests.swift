@@ -181,6 +181,21 @@ struct HandshakeTests {
         #expect(error?.description.contains("signature") == true)
     }
 
+    @Test func `a msgr v1 client without an address is known by its socket's host, but not by its port`()
+        throws
+    {
+        var pair = Self.pair(.v1, .client)
+        pair.start()
+        var greeting = ByteBuffer(string: "ceph v027")
+        greeting.writeInteger(UInt32(0))
+        greeting.writeInteger(UInt32(77), endianness: .little)
+        greeting.writeInteger(UInt16(2), endianness: .big)
+        greeting.writeRepeatingByte(0, count: 126)
+        try pair.giveServer(greeting)
+        let address = try #require(pair.server as? WireV1).peerAddress
+        #expect(address == TestAddress.v2(0, nonce: 77).with(kind: .legacy))
+    }
+
     @Test func `a message of 4 GiB ends a connection of msgr v1`() throws {
         var pair = Self.pair(.v1)
         pair.start()

@@ -93,6 +93,22 @@ import Testing
         await cluster.shutdown()
     }
 
+    @Test func `a command for a stopped daemon fails, and the session with the monitor goes on`() async throws
+    {
+        let cluster = try await Cluster(1)
+        let client = cluster.client()
+        try await client.connect()
+        let session = client.connection
+        let stopped = try await Cluster(1)
+        let addresses = stopped.messengers[0].ownAddresses
+        await stopped.shutdown()
+        await #expect(throws: MonClientError.self) { try await client.tell(.mon, at: addresses, Self.status) }
+        #expect(try await client.command(Self.status).code == 0)
+        #expect(client.connection == session)
+        await client.shutdown()
+        await cluster.shutdown()
+    }
+
     @Test func `a monitor that starts late is found`() async throws {
         let keys = TestKeys()
         let port = try await Cluster(1).freePort()

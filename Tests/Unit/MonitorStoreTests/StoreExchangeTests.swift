@@ -44,6 +44,26 @@ import Testing
     }
 
     @Test(arguments: StoreEngine.allCases)
+    func `A database directory with other files stays in place, and holds the old database`(old: StoreEngine)
+        throws
+    {
+        let new: StoreEngine = old == .leveldb ? .rocksdb : .leveldb
+        try makeStore(old)
+        try Program.run("touch", ["\(path)/store.db/notes"])
+        let kept: String
+        do {
+            let exchange = try StoreExchange(MonitorDirectory(path: path), by: new)
+            try build(new, at: exchange.newDatabase)
+            try exchange.run()
+            kept = exchange.oldDatabase
+        }
+        #expect(try contents(path) == new.rawValue)
+        #expect(FileManager.default.fileExists(atPath: "\(path)/store.db/notes"))
+        #expect(kept.hasPrefix("\(path)/store.db/"))
+        #expect(try old.open(kept).value(of: StoreKey("p", "a")) == ByteBuffer(string: old.rawValue))
+    }
+
+    @Test(arguments: StoreEngine.allCases)
     func `A kill at any step leaves an intact store, and the old one is kept`(old: StoreEngine) throws {
         let new: StoreEngine = old == .leveldb ? .rocksdb : .leveldb
         try makeStore(old)

@@ -1,4 +1,7 @@
+import CephCluster
+import CephCommon
 import CephEncoding
+import NIOCore
 import Testing
 
 @testable import CephCommands
@@ -11,5 +14,32 @@ struct OSDSecretsTests {
         }
         let secrets = try OSDSecrets(["cephx_secret": "x", "crush_device_class": "ssd"], osd: 1, uuid: .zero)
         #expect(secrets.cephx == "x")
+    }
+
+    @Test func `an OSD and its keys are added in one transaction, and removed in one`() throws {
+        let (monitor, environment) = try StubMonitor.newCluster()
+        let uuid = "11111111-2222-3333-4444-555555555555"
+        func prefixesWrittenWithTheOSDMap() -> Set<String> {
+            let written = environment.applied.map { Set($0.operations.map(\.prefix)) }
+            return written.last { $0.contains(StorePrefix.osdMap) } ?? []
+        }
+        func hasKeys() throws -> [Bool] {
+            try [
+                monitor.ask("auth get", ["entity": "osd.0"]),
+                monitor.ask("auth get", ["entity": .string("client.osd-lockbox.\(uuid)")]),
+                monitor.ask("config-key exists", ["key": .string("dm-crypt/osd/\(uuid)/luks")]),
+            ].map { $0.code == 0 }
+        }
+        let key = "AQD8hAFrSx3pOhAAS0fXSdbCvbx+r+dCE2FnYA=="
+        let secrets = #"{"cephx_secret": "\#(key)", "cephx_lockbox_secret": "\#(key)", "dmcrypt_key": "x"}"#
+        #expect(
+            try monitor.ask("osd new", ["uuid": .string(uuid)], input: ByteBuffer(string: secrets)).code == 0)
+        #expect(prefixesWrittenWithTheOSDMap().isSuperset(of: [StorePrefix.auth, StorePrefix.configKeys]))
+        #expect(try hasKeys() == [true, true, true])
+
+        let purge = #"{"prefix": "osd purge-actual", "id": 0, "yes_i_really_mean_it": true}"#
+        #expect(try monitor.ask(json: purge).code == 0)
+        #expect(prefixesWrittenWithTheOSDMap().isSuperset(of: [StorePrefix.auth, StorePrefix.configKeys]))
+        #expect(try hasKeys() == [false, false, false])
     }
 }
