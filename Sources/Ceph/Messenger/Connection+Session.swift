@@ -5,7 +5,8 @@ import NIOCore
 
 // The changes that a socket's handler makes to its connection's state. Each holds the connection's lock and
 // names its socket. A socket that the peer's own attempt has replaced may still be in its handshake on another
-// thread, and must neither read nor change the state of its successor.
+// thread, and must neither read nor change the state of its successor. A decision that has become stale between two
+// steps is made again.
 
 /// Messages that are sent together.
 struct OutgoingBatch {

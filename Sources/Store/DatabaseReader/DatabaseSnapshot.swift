@@ -4,7 +4,7 @@
 ///
 /// The snapshot keeps its files open until it and all of its cursors are released.
 ///
-/// The libraries cannot do this. LevelDB always takes the lock and replays its log into a new table, and
+/// The libraries cannot read this way. LevelDB always takes the lock and replays its log into a new table, and
 /// RocksDB fails while a writer deletes files. A snapshot reads CURRENT and the MANIFEST, opens every live
 /// file, and starts again if the MANIFEST has grown meanwhile.
 public final class DatabaseSnapshot: Sendable {

@@ -55,7 +55,7 @@ extension MonMap {
 
     private static func saved(_ key: StoreKey, in store: any KeyValueReader) throws -> MonMap? {
         try store.value(of: key).map {
-            try CephDecoder.decode(MonMap.self, from: $0, named: "mon_sync/\(key)")
+            try CephDecoder.decode(MonMap.self, from: $0, named: key.description)
         }
     }
 
