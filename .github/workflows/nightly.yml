@@ -14,8 +14,9 @@ jobs:
     timeout-minutes: 360
     container:
       image: swift:6.3-bookworm
-      # The tests use network namespaces, loop devices and chroot.
-      options: --privileged --init --volume /dev:/dev
+      # The tests use network namespaces, loop devices and chroot. overlayfs cannot have its upper directory on the
+      # container's own overlayfs, so the temporary directories are volumes.
+      options: --privileged --init --volume /dev:/dev --volume /tmp --volume /var/tmp --volume /var/cache/swift-ceph-mon
     steps:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$PWD"
@@ -51,7 +52,6 @@ jobs:
               tools/qa/compare-replies
     container:
       image: swift:6.3-bookworm
-      # overlayfs cannot have its upper directory on the container's own overlayfs, so the temporary directories are volumes.
       options: --privileged --init --volume /dev:/dev --volume /tmp --volume /var/tmp --volume /var/cache/swift-ceph-mon
     steps:
       - uses: actions/checkout@v4
