@@ -25,7 +25,8 @@ progress() { printf '[%4d s] %s\n' "$SECONDS" "$*"; }
 # Runs the script again in the lab's namespaces, so that no mount, port or process outlives it. Sets `scratch` to a directory
 # that is removed afterwards. Needs root and Python. With --online, the script keeps the network.
 isolate() { # [--online] SCRIPT ARGUMENT …
-    [[ ${LAB_SCRATCH-} ]] || exec "$repository/tools/lab/main" isolate "$@"
+    # The variable alone proves nothing, because a user's shell may export it.
+    if [[ -z ${LAB_SCRATCH-} ]] || ! grep -qa tools/lab/main /proc/1/cmdline; then exec "$repository/tools/lab/main" isolate "$@"; fi
     # shellcheck disable=SC2034 # for the caller
     scratch=$LAB_SCRATCH
     unset LAB_SCRATCH
