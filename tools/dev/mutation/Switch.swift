@@ -2,7 +2,9 @@
 import Glibc
 
 private let chosen = getenv("MUTATION").map { Int(atoi($0)) }
-private let record = getenv("MUTATION_RECORD").map { open($0, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0o666) }
+private let record = getenv("MUTATION_RECORD").map {
+    open($0, O_WRONLY | O_APPEND | O_CREAT | O_CLOEXEC, 0o666)
+}
 // A race only records a number twice.
 nonisolated(unsafe) private let isRecorded = calloc(1 << 16, 1).assumingMemoryBound(to: Bool.self)
 
