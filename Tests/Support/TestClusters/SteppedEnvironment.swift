@@ -46,7 +46,9 @@ package final class SteppedEnvironment: ConsensusEnvironment {
 
     package init(_ memory: MemoryStore = MemoryStore()) { self.memory = memory }
 
-    package var store: any KeyValueReader { memory }
+    /// Stands in for ``memory`` in all reads, for example to make them fail.
+    package var reader: (any KeyValueReader)?
+    package var store: any KeyValueReader { reader ?? memory }
 
     package func schedule(after delay: Duration, _ action: @escaping () -> Void) -> TimerID {
         nextTimer += 1

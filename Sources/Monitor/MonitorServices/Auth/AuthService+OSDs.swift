@@ -41,11 +41,11 @@ extension AuthService: OSDSecretKeeper {
         }
     }
 
-    func removeOSDSecrets(of osd: Int32, uuid: CephUUID) throws -> Bool {
+    func removalOfOSDSecrets(of osd: Int32, uuid: CephUUID) throws -> (() throws -> Void)? {
         let known = [AuthEntityName(.osd, String(osd)), Self.lockbox(of: uuid)].filter {
             state.keys.secrets[$0] != nil
         }
-        for name in known { try add(.remove(name, EntityAuth())) }
-        return !known.isEmpty
+        guard !known.isEmpty else { return nil }
+        return { for name in known { try self.add(.remove(name, EntityAuth())) } }
     }
 }

@@ -22,11 +22,11 @@ extension KeyValueService: OSDSecretKeeper {
         set(Self.encryptionPrefix(of: secrets.uuid) + "luks", to: ByteBuffer(bytes: key.cephBytes))
     }
 
-    func removeOSDSecrets(of osd: Int32, uuid: CephUUID) throws -> Bool {
+    func removalOfOSDSecrets(of osd: Int32, uuid: CephUUID) throws -> (() throws -> Void)? {
         let keys = try [Self.encryptionPrefix(of: uuid), "daemon-private/osd.\(osd)/"].flatMap {
             try stored(beginningWith: $0).map(\.key)
         }
-        for key in keys { erase(key) }
-        return !keys.isEmpty
+        guard !keys.isEmpty else { return nil }
+        return { for key in keys { self.erase(key) } }
     }
 }

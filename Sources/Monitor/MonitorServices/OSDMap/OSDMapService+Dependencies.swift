@@ -30,6 +30,7 @@ protocol OSDSecretKeeper: WriteableService {
     /// - Throws: ``CommandError`` if they conflict with the stored ones.
     func checkOSDSecrets(_ secrets: OSDSecrets) throws -> Bool
     func addOSDSecrets(_ secrets: OSDSecrets) throws
-    /// - Returns: whether anything changed.
-    func removeOSDSecrets(of osd: Int32, uuid: CephUUID) throws -> Bool
+    /// Finds the secrets of an OSD, and changes nothing yet.
+    /// - Returns: the change that removes them; nil if there are none.
+    func removalOfOSDSecrets(of osd: Int32, uuid: CephUUID) throws -> (() throws -> Void)?
 }

@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import MonitorStore
 import NIOCore
 import Testing
 
@@ -42,4 +43,29 @@ struct OSDSecretsTests {
         #expect(prefixesWrittenWithTheOSDMap().isSuperset(of: [StorePrefix.auth, StorePrefix.configKeys]))
         #expect(try hasKeys() == [false, false, false])
     }
+
+    @Test func `a purge that cannot read the config keys leaves the OSD its cephx key`() throws {
+        let (monitor, environment) = try StubMonitor.newCluster()
+        let secrets = ByteBuffer(string: #"{"cephx_secret": "AQD8hAFrSx3pOhAAS0fXSdbCvbx+r+dCE2FnYA=="}"#)
+        _ = try monitor.ask("osd new", ["uuid": "11111111-2222-3333-4444-555555555555"], input: secrets)
+
+        environment.reader = ReaderWithoutScans(store: environment.memory)
+        let purge = #"{"prefix": "osd purge-actual", "id": 0, "yes_i_really_mean_it": true}"#
+        #expect(try monitor.ask(json: purge).code != 0)
+        environment.reader = nil
+
+        #expect(try monitor.ask("auth add", ["entity": "client.next"]).code == 0)
+        #expect(monitor.osdMap.exists(0))
+        #expect(try monitor.ask("auth get", ["entity": "osd.0"]).code == 0)
+    }
+}
+
+private final class ReaderWithoutScans: KeyValueReader {
+    private let store: MemoryStore
+
+    init(store: MemoryStore) { self.store = store }
+
+    func approximateSize(from: [UInt8], to: [UInt8]) -> UInt64 { 0 }
+    func value(of key: StoreKey) -> ByteBuffer? { store.value(of: key) }
+    func makeCursor() throws -> any StoreCursor { throw StoreError(.inputOutput, "cannot read a table") }
 }

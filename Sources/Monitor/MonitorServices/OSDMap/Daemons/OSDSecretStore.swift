@@ -34,9 +34,11 @@ struct OSDSecretStore: OSDMapComponent {
 
     func removeSecrets(of osd: Int32, uuid: CephUUID) throws {
         for keeper in secretKeepers { try keeper.mustBeWriteable() }
-        ifKept {
-            for keeper in secretKeepers {
-                if try keeper.removeOSDSecrets(of: osd, uuid: uuid) { service.proposeTogether(with: keeper) }
+        for keeper in secretKeepers {
+            guard let remove = try keeper.removalOfOSDSecrets(of: osd, uuid: uuid) else { continue }
+            ifKept {
+                try remove()
+                service.proposeTogether(with: keeper)
             }
         }
     }
