@@ -394,7 +394,10 @@ let package = Package(
             ], path: "Tests/Unit/MonitorTests"),
         .testTarget(
             name: "MonitorSimulationTests",
-            dependencies: ["Consensus", "Monitor", "MonitorSimulation", "TestSupport"],
+            dependencies: [
+                "CephCommon", "CephMessages", "Consensus", "Monitor", "MonitorSimulation", "MonitorStore",
+                "TestSupport", nio,
+            ],
             path: "Tests/Simulation/MonitorSimulationTests",
             exclude: ["Scripts"]),
         .testTarget(

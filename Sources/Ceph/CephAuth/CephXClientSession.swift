@@ -126,9 +126,4 @@ extension CephXClientSession {
         encoder.encode(CephXServiceTicketRequest(keys: needed))
         return encoder.buffer
     }
-
-    /// A daemon's request for the keys of its own service.
-    package static var rotatingKeysRequest: ByteBuffer {
-        CephEncoder.encode(CephXRequestHeader(requestType: CephXRequestHeader.rotatingKey))
-    }
 }

@@ -31,10 +31,4 @@ package struct GlobalIDAllocator: Hashable, Sendable {
         last = id
         return id
     }
-
-    /// Whether it is time to commit a higher maximum.
-    /// - Parameter batch: `mon_globalid_prealloc`.
-    package func needsMore(batch: UInt64) -> Bool {
-        maximum < batch || last &+ 1 >= maximum - batch / 2
-    }
 }

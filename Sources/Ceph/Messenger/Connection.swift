@@ -46,8 +46,6 @@ package final class Connection: Sendable {
     package var peerAddresses: EntityAddressVector { state.withLockedValue { $0.peerAddresses } }
     /// The remote address of the socket; blank if there is no socket.
     package var socketAddress: EntityAddress { state.withLockedValue { $0.socketAddress } }
-    /// The global id that a monitor gave the peer; 0 if it has none.
-    package var peerGlobalID: UInt64 { state.withLockedValue { $0.authentication?.globalID ?? 0 } }
     /// The features that both sides support; empty until a session has been opened.
     package var features: CephFeatures { state.withLockedValue { $0.features } }
     /// The peer's authenticated identity. Nil before authentication, and for clients of msgr v1, which authenticate by

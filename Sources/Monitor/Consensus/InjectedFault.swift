@@ -70,15 +70,4 @@ package enum InjectedFault: String, CaseIterable, Sendable {
             false
         #endif
     }
-
-    /// Whether the monitor's own invariant checks catch this fault.
-    package var isCaughtByMonitor: Bool {
-        switch self {
-        case .acceptLowerNumber, .commitWithMinority, .electOnEvenEpoch, .commitUnderOldLease, .voteTwice,
-            .winWithMinority, .reuseVersion, .leadUnpromised, .overlapRounds, .keepLeaseWhenAccepting,
-            .trimNewest:
-            true
-        default: false
-        }
-    }
 }

@@ -195,3 +195,16 @@ extension SimulationPlan {
     }
 
 }
+
+extension InjectedFault {
+    /// Whether the monitor's own invariant checks catch this fault.
+    var isCaughtByMonitor: Bool {
+        switch self {
+        case .acceptLowerNumber, .commitWithMinority, .electOnEvenEpoch, .commitUnderOldLease, .voteTwice,
+            .winWithMinority, .reuseVersion, .leadUnpromised, .overlapRounds, .keepLeaseWhenAccepting,
+            .trimNewest:
+            true
+        default: false
+        }
+    }
+}

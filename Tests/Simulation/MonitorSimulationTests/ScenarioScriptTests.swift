@@ -1,5 +1,4 @@
 import Foundation
-import MonitorSimulation
 import Testing
 
 @Suite struct ScenarioScriptTests {

@@ -141,9 +141,7 @@ struct PolicyTests {
         for rank in 0..<3 {
             var allocator = GlobalIDAllocator(maximum: 4096, monitors: 3, rank: rank)
             #expect(allocator.next() == nil)
-            #expect(allocator.needsMore(batch: 10_000))
             allocator.maximum = 14_096
-            #expect(!allocator.needsMore(batch: 10_000))
             for _ in 0..<1000 {
                 guard let id = allocator.next() else { return #expect(Bool(false), "no id for \(rank)") }
                 #expect(id > 4096 && id < 14_096 && id % 3 == UInt64(rank))

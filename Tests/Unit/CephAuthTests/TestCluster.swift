@@ -188,3 +188,10 @@ func storedKeys(_ directory: String) throws -> KeyServerData {
     }
     return full.keys
 }
+
+extension CephXClientSession {
+    /// A daemon's request for the keys of its own service.
+    static var rotatingKeysRequest: ByteBuffer {
+        CephEncoder.encode(CephXRequestHeader(requestType: CephXRequestHeader.rotatingKey))
+    }
+}

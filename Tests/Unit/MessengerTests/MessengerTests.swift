@@ -100,7 +100,7 @@ final class Recorder: Dispatcher {
         #expect(accepted.peerType == .client)
         if !isV1 {
             #expect(accepted.auth?.entityName == TestKeys.admin)
-            #expect(accepted.peerGlobalID > 4100)
+            #expect(accepted.auth?.globalID ?? 0 > 4100)
             #expect(connection.peerName == EntityName(.mon, 0))
             #expect(client.ownAddresses.front.socket.family == addresses.front.socket.family)
         }

@@ -60,3 +60,20 @@ func ping(_ tid: UInt64, size: Int = 0) -> MessageEnvelope {
     MessageEnvelope(
         UnknownMessage(MessageType(999), version: 1, front: ByteBuffer(repeating: 7, count: size)), tid: tid)
 }
+
+// Policies of other Ceph daemons, which no monitor uses.
+extension ConnectionPolicy {
+    /// For a server whose clients resume their sessions.
+    static func statefulServer(required: CephFeatures = []) -> ConnectionPolicy {
+        ConnectionPolicy(
+            isLossy: false, isServer: true, standsBy: true, checksReset: true, registersLossyClients: true,
+            required: required)
+    }
+
+    /// Like `losslessPeerReuse`, but restarts of the peer are not detected.
+    static func losslessPeer(required: CephFeatures = []) -> ConnectionPolicy {
+        ConnectionPolicy(
+            isLossy: false, isServer: false, standsBy: true, checksReset: false, registersLossyClients: true,
+            required: required)
+    }
+}

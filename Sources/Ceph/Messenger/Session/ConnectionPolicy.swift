@@ -39,24 +39,10 @@ package struct ConnectionPolicy: Hashable, Sendable {
             required: required)
     }
 
-    /// For a server whose clients resume their sessions.
-    package static func statefulServer(required: CephFeatures = []) -> ConnectionPolicy {
-        ConnectionPolicy(
-            isLossy: false, isServer: true, standsBy: true, checksReset: true, registersLossyClients: true,
-            required: required)
-    }
-
     /// For symmetric peers, either of which may connect. A restart of the peer is noticed.
     package static func losslessPeerReuse(required: CephFeatures = []) -> ConnectionPolicy {
         ConnectionPolicy(
             isLossy: false, isServer: false, standsBy: true, checksReset: true, registersLossyClients: true,
-            required: required)
-    }
-
-    /// Like `losslessPeerReuse`, but restarts of the peer are not detected.
-    package static func losslessPeer(required: CephFeatures = []) -> ConnectionPolicy {
-        ConnectionPolicy(
-            isLossy: false, isServer: false, standsBy: true, checksReset: false, registersLossyClients: true,
             required: required)
     }
 

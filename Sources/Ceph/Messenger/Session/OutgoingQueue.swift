@@ -114,6 +114,4 @@ struct OutgoingQueue: Sendable {
         if levels[0].messages.isEmpty, !isKept { levels.removeFirst() }
         return item
     }
-
-    mutating func removeAll() { self = OutgoingQueue() }
 }

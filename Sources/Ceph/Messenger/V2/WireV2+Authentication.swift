@@ -80,8 +80,8 @@ extension WireV2 {
         case .authRequest where isFirst:
             let request = try AuthRequestFrame.read(frame.first)
             method = request.method
-            let allowed = server.allowedModes(for: peer, method: method)
-            guard let picked = request.preferredModes.first(where: allowed.contains) else {
+            guard let picked = server.pickMode(for: peer, method: method, preferred: request.preferredModes)
+            else {
                 // EOPNOTSUPP
                 try refuse(
                     result: -95, server.allowedMethods(for: peer), modes(of: server, for: peer))

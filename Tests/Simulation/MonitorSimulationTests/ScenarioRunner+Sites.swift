@@ -1,5 +1,6 @@
-// Script commands for stretch clusters.
+@testable import MonitorSimulation
 
+// Script commands for stretch clusters.
 extension ScenarioRunner {
     /// Runs `stretch`, `site west lost`, `site west cut`, `site west back`, or `sites healthy`, which waits
     /// up to five minutes for that state.

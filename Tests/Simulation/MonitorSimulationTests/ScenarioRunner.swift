@@ -4,6 +4,8 @@ import Monitor
 import MonitorStore
 import NIOCore
 
+@testable import MonitorSimulation
+
 /// Executes the commands of a ``ScenarioScript``.
 final class ScenarioRunner {
     private var simulation: Simulation?

@@ -1,14 +1,14 @@
 /// A scenario as text. Each block has commands, a line `----`, and their expected output. See
 /// `docs/testing.md`.
-package struct ScenarioScript {
+struct ScenarioScript {
     /// One block of commands with its output. Lines that begin with `#` are comments.
-    package struct Block: Equatable {
-        package var commands: [String]
-        package var expected: [String]
+    struct Block: Equatable {
+        var commands: [String]
+        var expected: [String]
     }
-    package var blocks: [Block]
+    var blocks: [Block]
 
-    package init(_ text: String) {
+    init(_ text: String) {
         blocks = []
         var block = Block(commands: [], expected: [])
         var isOutput = false
@@ -29,13 +29,13 @@ package struct ScenarioScript {
     }
 
     /// Runs the script, and returns the actual output of each block.
-    package func run() throws -> [[String]] {
+    func run() throws -> [[String]] {
         let runner = ScenarioRunner()
         return try blocks.map { block in try block.commands.flatMap { try runner.run($0) } }
     }
 
     /// Returns the script's text with `outputs` as the expected output.
-    package func text(with outputs: [[String]]) -> String {
+    func text(with outputs: [[String]]) -> String {
         zip(blocks, outputs).map { block, output in
             (block.commands + ["----"] + output).joined(separator: "\n") + "\n"
         }.joined(separator: "\n")
@@ -43,6 +43,6 @@ package struct ScenarioScript {
 }
 
 /// An error in a line of a script.
-package struct ScenarioError: Error, CustomStringConvertible {
-    package let description: String
+struct ScenarioError: Error, CustomStringConvertible {
+    let description: String
 }
