@@ -21,6 +21,12 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
     /// Why the member has asked to be restarted.
     private(set) var storeChange: StoreChange?
     var repairObstacle: String?
+    /// Whether the test expects the member to stop itself.
+    var mayFail = false
+    private(set) var failures: [String] = []
+    /// The member's lines for the cluster log.
+    var logged: [String] = []
+    var clockOffset = Duration.zero
     /// How long each write takes.
     var writeTime = Duration.zero
     /// If set, only syncs of data take time, and the member can measure them.
@@ -72,13 +78,14 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
     }
 
     func handle(_ event: ConsensusEvent) {
+        if case .clusterLog(_, let text) = event { logged.append(text) }
         if case .fullSyncStarted = event { fullSyncs += 1 }
         if case .storeSynced = event { #expect(throws: Never.self) { try member.loadCommitted {} } }
     }
 
     // MARK: Environment
 
-    var now: UTime { UTime(seconds: 1_700_000_000).advanced(by: network.time) }
+    var now: UTime { UTime(seconds: 1_700_000_000).advanced(by: network.time + clockOffset) }
     var monotonicTime: Duration { network.time }
     var store: any KeyValueReader { memory }
 
@@ -91,7 +98,11 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
     func probeDisk() -> DiskActivity? { probedDisk }
     func log(_ level: Int, _ subsystem: LogSubsystem, _ line: @autoclosure () -> String) {}
     func restart(for change: StoreChange) { storeChange = change }
-    func shutDown(_ reason: String) { Issue.record("member \(index) failed: \(reason)") }
+
+    func shutDown(_ reason: String) {
+        failures.append(reason)
+        if !mayFail { Issue.record("member \(index) failed: \(reason)") }
+    }
 
     func submit(_ transaction: StoreTransaction, sync: Bool, completion: @escaping (StoreError?) -> Void) {
         let time = dataSyncTime.map { sync && !transaction.isEmpty ? $0 : .zero }

@@ -22,6 +22,7 @@ final class TestNetwork {
     var rejected: Set<Int> = []
     /// The time that messages from and to a rank take.
     var latency: [Int: Duration] = [:]
+    var onSend: (any CephMessage) -> Void = { _ in }
     private var events: [(id: UInt64, due: Duration, action: () -> Void)] = []
     private var lastEvent: UInt64 = 0
 
@@ -55,6 +56,8 @@ final class TestNetwork {
         members.map { $0.memory.value(of: StoreKey("test", "key")).map { String(buffer: $0) } ?? "" }
     }
 
+    var isIdle: Bool { events.isEmpty }
+
     var readable: [Bool] { members.map { $0.paxos.isReadable() } }
 
     /// Isolates a member, and resets the connections of the others to it.
@@ -84,6 +87,7 @@ final class TestNetwork {
     func cancel(_ timer: TimerID) { events.removeAll { $0.id == timer.rawValue } }
 
     func send(_ body: any CephMessage, from sender: Int, to rank: Int) {
+        onSend(body)
         guard isolated.isDisjoint(with: [sender, rank]), cut?.from != sender || cut?.to != rank else {
             return
         }

@@ -152,7 +152,7 @@ struct DamageTests {
         #expect(try failure(directory).reason.contains("next file number is missing"))
     }
 
-    @Test("Any corruption ends in an error or a clean scan", .tier(.slow), arguments: [true, false])
+    @Test("Any corruption ends in an error or a clean scan", arguments: [true, false])
     func randomDamage(verifyChecksums: Bool) throws {
         let directory = try Self.makeStore()
         let names = directory.names().filter { !["LOCK", "LOG", "LOG.old"].contains($0) }

@@ -10,7 +10,7 @@ let randomStores = Tier.count(20, long: 1000)
 
 @Suite("Reading RocksDB stores in every format")
 struct RandomRocksDBTests {
-    @Test("Random stores are read as RocksDB reads them", .tier(.slow), arguments: 0..<randomStores)
+    @Test("Random stores are read as RocksDB reads them", arguments: 0..<randomStores)
     func randomStore(seed: Int) throws {
         var random = SeededRandom(seed: UInt64(seed))
         let form = RocksDBForm(using: &random)

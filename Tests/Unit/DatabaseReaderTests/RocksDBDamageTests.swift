@@ -8,7 +8,7 @@ import Testing
 @Suite("RocksDB stores that are corrupt or use unsupported features")
 struct RocksDBDamageTests {
     @Test(
-        "Any corruption ends in an error or a clean scan", .tier(.slow),
+        "Any corruption ends in an error or a clean scan",
         arguments: 0..<max(8, randomStores / 4))
     func randomDamage(seed: Int) throws {
         var random = SeededRandom(seed: UInt64(seed) + 1 << 32)

@@ -7,7 +7,7 @@ import Testing
 @testable import LevelDBWriter
 
 /// Interrupts a rewrite at each of its file operations.
-@Suite(.tier(.slow)) struct CrashTests {
+@Suite struct CrashTests {
     private let directory: TemporaryDirectory
     private let original: String
     private let model: Model

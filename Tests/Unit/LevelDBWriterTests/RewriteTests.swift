@@ -7,7 +7,7 @@ import Testing
 @testable import DatabaseReader
 
 /// Tests rewrites of stores that LevelDB created.
-@Suite(.tier(.slow)) struct RewriteTests {
+@Suite struct RewriteTests {
     private let directory: TemporaryDirectory
     private let path: String
 

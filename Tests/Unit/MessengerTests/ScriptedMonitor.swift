@@ -16,6 +16,8 @@ final class ScriptedMonitor: Dispatcher {
         /// The arrival time of the last command, measured on the event loop.
         var lastCommand: NIODeadline?
         var resets = 0
+        /// The first version of each map, in each subscription request.
+        var subscriptions: [[String: UInt64]] = []
         /// Whether commands are accepted but get no reply.
         var isMute = false
     }
@@ -50,7 +52,13 @@ final class ScriptedMonitor: Dispatcher {
         switch message.body {
         case let auth as MAuth: answer(authenticate(auth, connection))
         case is MMonGetMap: answer(map)
+        case is MPing: answer(MPing(status: "scripted"))
+        case let tell as MCommand:
+            guard answerCommand(MMonCommand(command: tell.command)) != nil else { return }
+            answer(MCommandReply(resultString: tell.command.joined(), data: tell.data))
         case let subscribe as MMonSubscribe:
+            let starts = Dictionary(uniqueKeysWithValues: subscribe.what.map { ($0.key, $0.value.start) })
+            state.withLockedValue { $0.subscriptions.append(starts) }
             if subscribe.what["monmap"] != nil { answer(map) }
             if subscribe.what["config"] != nil { answer(MConfig()) }
         case let version as MMonGetVersion:

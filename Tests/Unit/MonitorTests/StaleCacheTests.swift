@@ -15,7 +15,7 @@ import Testing
 @testable import MonitorServices
 
 /// A monitor's replies depend only on its store's contents, not on how it obtained them.
-@Suite(.tier(.slow)) struct StaleCacheTests {
+@Suite struct StaleCacheTests {
     /// Changes every service. Histories with different tags have equal version numbers and different contents.
     private func play(_ tag: String, on cluster: FileSystemCluster) throws {
         let text = CommandValue.string(tag)

@@ -12,7 +12,7 @@ import Testing
 @testable import MonitorServices
 
 /// Commands that arrive in one round have the results and the effect of some serial order.
-@Suite(.tier(.slow)) struct SerialOrderTests {
+@Suite struct SerialOrderTests {
     private typealias Commands = RoundCommands
 
     private struct Outcome: Equatable {

@@ -7,7 +7,7 @@ import Testing
 /// - A replaced MDS, manager or gateway is blocklisted in an epoch that its successor waits for.
 /// - An acknowledged change is in every store, and a refused one has left no trace in any service.
 /// - Bad input delays nobody else by more than one round.
-@Suite(.tier(.slow)) struct BusyClusterTests {
+@Suite struct BusyClusterTests {
     @Test func `a busy cluster keeps its promises`() throws {
         var replacedKinds: Set<String> = []
         for seed in Tier.seed..<Tier.seed + Tier.count(8, long: 200) {

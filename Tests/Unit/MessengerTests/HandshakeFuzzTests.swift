@@ -9,7 +9,7 @@ import Testing
 
 /// Feeds corrupt, truncated, duplicated and foreign bytes into each step of both protocols' handshakes, on both sides.
 /// They must never cause a trap or high memory use.
-@Suite(.tier(.slow)) struct HandshakeFuzzTests {
+@Suite struct HandshakeFuzzTests {
     static let count = Tier.count(500, long: 25_000)
 
     enum Target: CaseIterable, Sendable {

@@ -1,0 +1,119 @@
+import CephCluster
+import CephEncoding
+import CephMessages
+import NIOConcurrencyHelpers
+import NIOCore
+import NIOPosix
+import TestSupport
+import Testing
+
+@testable import Messenger
+
+/// What a client does besides sending commands to its monitor.
+@Suite(.serialized) struct MonClientSessionTests {
+    private typealias Cluster = MonClientTests.Cluster
+
+    @Test(arguments: [false, true])
+    func `a command for one daemon has a connection of its own, which ends with the reply`(isV1: Bool)
+        async throws
+    {
+        let cluster = try await Cluster(1)
+        let client = cluster.client()
+        try await client.connect()
+        let addresses = TestAddress.only(isV1, of: cluster.messengers[0].ownAddresses)
+        let reply = try await client.tell(.mon, at: addresses, "{}", input: ByteBuffer(string: "input"))
+        #expect(reply == MonClientReply(code: 0, status: "{}", output: ByteBuffer(string: "input")))
+        #expect(client.messenger?.connections == client.connection.map { [$0] })
+        await client.shutdown()
+        await #expect(throws: MonClientError.shutDown) { try await client.tell(.mon, at: addresses, "{}") }
+        await cluster.shutdown()
+    }
+
+    @Test(arguments: [MonClientError.interrupted, .shutDown])
+    func `an unanswered command for one daemon ends with its task, or with the client`(error: MonClientError)
+        async throws
+    {
+        let cluster = try await Cluster(1)
+        cluster.scripts[0].state.withLockedValue { $0.isMute = true }
+        let client = cluster.client()
+        try await client.connect()
+        let addresses = cluster.messengers[0].ownAddresses
+        let task = Task { try await client.tell(.mon, at: addresses, "{}") }
+        try await eventually("the command has arrived") {
+            cluster.scripts[0].state.withLockedValue { $0.commands } == ["{}"]
+        }
+        if error == .shutDown { await client.shutdown() } else { task.cancel() }
+        await #expect(throws: error) { try await task.value }
+        await client.shutdown()
+        await cluster.shutdown()
+    }
+
+    @Test func `a ping gets the status of a running monitor, and nothing from a stopped one`() async throws {
+        let cluster = try await Cluster(1)
+        let ping = MonitorPing(cluster.client().configuration)
+        let addresses = cluster.messengers[0].ownAddresses
+        #expect(await ping.ask(addresses, TestNetwork.group, timeout: .seconds(60)) == "scripted")
+        await cluster.shutdown()
+        #expect(await ping.ask(addresses, TestNetwork.group) == nil)
+    }
+
+    @Test func `a monitor that accepts a socket and says nothing is given up`() async throws {
+        let cluster = try await Cluster(1)
+        let silent = try await ServerBootstrap(group: TestNetwork.group).bind(host: "127.0.0.1", port: 0)
+            .get()
+        let addresses = EntityAddressVector([TestAddress.v2(UInt16(try #require(silent.localAddress?.port)))])
+        let client = cluster.client {
+            $0.discovered = [MonInfo(name: "last", publicAddresses: $0.monitors[0], priority: 1, weight: 0)]
+            $0.monitors.append(addresses)
+            $0.huntInterval = .milliseconds(300)
+            $0.readyTimeout = .seconds(3600)
+        }
+        #expect(try await client.command(MonClientTests.status).code == 0)
+        #expect(client.state.withLockedValue { $0.attempt } >= 2)
+        #expect(client.state.withLockedValue { $0.lateAttempts } == 0)
+        await client.shutdown()
+        await cluster.shutdown()
+        try await silent.close()
+    }
+
+    @Test func `a client sends keepalives, and resumes its subscriptions with the next session`() async throws
+    {
+        let cluster = try await Cluster(1)
+        let sessions = NIOLockedValueBox(0)
+        let client = cluster.client {
+            $0.pingInterval = .milliseconds(10)
+            $0.huntInterval = .seconds(60)
+            $0.subscriptions = ["osdmap": MMonSubscribe.Item(start: 3)]
+            $0.onSession = { sessions.withLockedValue { $0 += 1 } }
+        }
+        try await client.connect()
+        let connection = try #require(client.connection)
+        try await eventually("a keepalive is acknowledged") {
+            !connection.lastKeepaliveAcknowledgement.isZero
+        }
+        client.received("osdmap", upTo: 7)
+        client.lost(connection, .lossy)
+        _ = try await client.command(MonClientTests.status)
+        let asked = cluster.scripts[0].state.withLockedValue { $0.subscriptions }
+        #expect(asked == [["monmap": 0, "osdmap": 3], ["monmap": 2, "osdmap": 8]])
+        #expect(sessions.withLockedValue { $0 } == 2)
+        #expect(connection.isClosed)
+        await client.shutdown()
+        await cluster.shutdown()
+    }
+
+    @Test(arguments: [nil, EntityAddress.Kind.legacy])
+    func `a wrong key fails the commands, as does a lack of monitors`(kind: EntityAddress.Kind?) async throws
+    {
+        let cluster = try await Cluster(1)
+        let impostor = cluster.client {
+            $0.onlyKind = kind
+            $0.keyring = KeyRing(TestKeys().keys.data)
+        }
+        await #expect(throws: MonClientError.authentication(errno: 13)) { try await impostor.command("{}") }
+        let lost = cluster.client { $0.monitors = [] }
+        await #expect(throws: MonClientError.noMonitors) { try await lost.connect() }
+        for client in [impostor, lost] { await client.shutdown() }
+        await cluster.shutdown()
+    }
+}
