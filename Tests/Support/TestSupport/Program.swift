@@ -72,9 +72,8 @@ package final class TemporaryDirectory: Sendable {
     package let path: String
     package var url: URL { URL(fileURLWithPath: path) }
 
-    package init() throws {
+    package init(in base: String = ProcessInfo.processInfo.environment["TMPDIR"] ?? "/tmp") throws {
         TestLog.writesLinesAtOnce
-        let base = ProcessInfo.processInfo.environment["TMPDIR"] ?? "/tmp"
         path = "\(base)/swift-ceph-mon-\(UUID().uuidString)"
         try FileManager.default.createDirectory(atPath: path, withIntermediateDirectories: true)
     }

@@ -11,7 +11,8 @@ import Testing
     private static let key = "AQD8hAFrSx3pOhAAS0fXSdbCvbx+r+dCE2FnYA=="
     private let directory: TemporaryDirectory
 
-    init() throws { directory = try TemporaryDirectory() }
+    // A keyring counts as exposed only if others can reach it, and TMPDIR may be private.
+    init() throws { directory = try TemporaryDirectory(in: "/tmp") }
 
     private func read(_ lines: String..., keyring: String? = nil) throws -> MonClientConfiguration {
         let path = "\(directory.path)/ceph.conf"
@@ -49,5 +50,13 @@ import Testing
         try Program.run("chmod", ["-R", "a+rX", directory.path])
         for _ in 0..<2 { try configuration.reloadKeyring() }
         #expect(configuration.warnings.count { $0.contains("every user can read the mon. key") } == 1)
+    }
+
+    @Test func `a keyring on the command line is used instead of the file's key`() throws {
+        _ = try read("mon_host = 127.0.0.1", "key = \(Self.key)")
+        #expect(throws: ClusterFileError.self) {
+            try MonClientConfiguration(
+                file: "\(directory.path)/ceph.conf", overrides: [("keyring", "absent")])
+        }
     }
 }

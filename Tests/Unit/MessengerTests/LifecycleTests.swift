@@ -180,7 +180,12 @@ import Testing
         client.connect(to: TestAddress.only(isV1, of: monitor.ownAddresses), type: .mon).send(ping(1))
         try await served.wait { $0.tids == [1] }
         var formatter = CephFormatter(.json)
-        formatter.object("messenger") { monitor.dump(to: &$0, parts: ["anon_conns"], withTCP: true) }
+        // An authenticated socket moves to another thread, and has no TCP figures on the way.
+        try await eventually("the socket has arrived") {
+            formatter = CephFormatter(.json)
+            formatter.object("messenger") { monitor.dump(to: &$0, parts: ["anon_conns"], withTCP: true) }
+            return formatter.text.contains("tcpi_state")
+        }
         let fields = [
             #""nonce":0"#, #""my_name":{"#, #""my_addrs":{"#, #""connections_count":0"#,
             #""state":"STATE_CONNECTION_ESTABLISHED","messenger_nonce":0"#,
@@ -193,5 +198,44 @@ import Testing
         #expect(formatter.text.contains(#""rev1":true"#) == !isV1)
         #expect(!formatter.text.contains("listen_sockets"))
         for messenger in [client, monitor] { await messenger.shutdown() }
+    }
+
+    @Test(arguments: [false, true])
+    func `a monitor acknowledges messages that it does not answer, and both sides count them`(isV1: Bool)
+        async throws
+    {
+        let heard = Recorder()
+        let monitor = try await network.monitor(0, heard)
+        let peer = try await network.monitor(1, Recorder())
+        let connection = peer.connect(to: TestAddress.only(isV1, of: monitor.ownAddresses), type: .mon)
+        for tid: UInt64 in 1...2 {
+            connection.send(ping(tid))
+            try await heard.wait { $0.tids.last == tid }
+            try await eventually("the message is acknowledged") {
+                connection.state.withLockedValue { $0.session.sent.isEmpty }
+            }
+        }
+        #expect(peer.counters.contains { $0.name == "msgr_send_messages" && $0.value == .counter(2) })
+        for messenger in [peer, monitor] { await messenger.shutdown() }
+        try await eventually("no connection counts as active") {
+            monitor.counters.allSatisfy { $0.name != "msgr_active_connections" || $0.value == .counter(0) }
+        }
+        #expect(peer.connect(to: monitor.ownAddresses, type: .mon).isClosed)
+    }
+
+    @Test func `the dump of a monitor lists its sockets, and its peers by address`() async throws {
+        let monitor = try await network.monitor(0, served)
+        let peer = try await network.monitor(1, Recorder())
+        peer.connect(to: monitor.ownAddresses, type: .mon).send(ping(1))
+        try await served.wait { $0.tids == [1] }
+        var formatter = CephFormatter(.json)
+        formatter.object("messenger") { monitor.dump(to: &$0, parts: ["all"], withTCP: false) }
+        let fields = [
+            #""listen_sockets":[{"#, #""connections":[{"addrvec":["#, #""async_connection":{"state":"#,
+            #""tcp_info":null"#, #""entity_name":{"type":1,"type_str":"mon","id":"#, #""socket_fd":"#,
+            #""anon_conns":[],"accepting_conns":[],"deleted_conns":[]"#,
+        ]
+        #expect(fields.filter { !formatter.text.contains($0) } == [])
+        for messenger in [peer, monitor] { await messenger.shutdown() }
     }
 }

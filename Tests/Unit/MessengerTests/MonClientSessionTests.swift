@@ -25,6 +25,8 @@ import Testing
         #expect(reply == MonClientReply(code: 0, status: "{}", output: ByteBuffer(string: "input")))
         #expect(client.messenger?.connections == client.connection.map { [$0] })
         await client.shutdown()
+        client.hunt()
+        await #expect(throws: MonClientError.shutDown) { try await client.connect() }
         await #expect(throws: MonClientError.shutDown) { try await client.tell(.mon, at: addresses, "{}") }
         await cluster.shutdown()
     }

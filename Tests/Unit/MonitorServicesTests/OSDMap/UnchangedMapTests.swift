@@ -105,4 +105,18 @@ import Testing
         #expect(try status(pairs: 3) == "num of osd pairs (3) > pool size (2)")
         #expect(try !status(pairs: 2).hasPrefix("num of osd pairs"))
     }
+
+    @Test(arguments: [false, true])
+    func `an OSD that stops is marked down unless nodown is set, and is acknowledged once`(isHeldUp: Bool)
+        throws
+    {
+        if isHeldUp { _ = try world.monitor.ask("osd set", ["key": "nodown"]) }
+        let message = MOSDMarkMeDown(
+            fsid: fsid, targetOSD: 0, targetAddresses: OSDCluster.addresses(0, 6800),
+            epoch: world.map.epoch - 1,
+            requestAck: true)
+        #expect(try world.tell(message, from: world.osd(0)).count { $0 is MOSDMarkMeDown } == 1)
+        #expect(world.map.isUp(0) == isHeldUp)
+        #expect(try isAnsweredWithMaps(message) == !isHeldUp)
+    }
 }
