@@ -330,7 +330,7 @@ let package = Package(
             name: "MonitorStoreTests",
             dependencies: [
                 "CephCommon", "CephEncoding", "CephPlacement", "CephTypes", "DatabaseReader", "MonitorStore",
-                "SeededRandom", "TestSupport", nio,
+                "SeededRandom", "SystemSupport", "TestSupport", nio,
             ], path: "Tests/Unit/MonitorStoreTests"),
         .testTarget(
             name: "StoreAnalysisTests",
@@ -376,7 +376,9 @@ let package = Package(
             path: "Tests/Unit/CephAuthTests"),
         .testTarget(
             name: "ConsensusTests",
-            dependencies: ["CephCluster", "CephEncoding", "CephMessages", "Consensus", "MonitorStore", nio],
+            dependencies: [
+                "CephCluster", "CephCommon", "CephEncoding", "CephMessages", "Consensus", "MonitorStore", nio,
+            ],
             path: "Tests/Unit/ConsensusTests"),
         .testTarget(
             name: "MonitorServicesTests",
