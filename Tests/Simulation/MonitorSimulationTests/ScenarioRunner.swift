@@ -68,6 +68,7 @@ final class ScenarioRunner {
         case "disks": return try disks()
         case "log": return try log(rest)
         case "messages": return try messages(rest)
+        case "traffic": return Traffic(try cluster().trace).lines
         default: throw ScenarioError(description: "unknown command '\(command)'")
         }
         if let violation = try cluster().violation { return ["VIOLATED \(violation)"] }

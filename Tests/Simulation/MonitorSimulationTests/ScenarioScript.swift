@@ -1,3 +1,5 @@
+import Foundation
+
 /// A scenario as text. Each block has commands, a line `----`, and their expected output. See
 /// `docs/testing.md`.
 struct ScenarioScript {
@@ -7,6 +9,9 @@ struct ScenarioScript {
         var expected: [String]
     }
     var blocks: [Block]
+
+    /// REWRITE_SCRIPTS=1 replaces the expected output with the actual output. Review the result before committing it.
+    static let isRewriting = ProcessInfo.processInfo.environment["REWRITE_SCRIPTS"] == "1"
 
     init(_ text: String) {
         blocks = []

@@ -14,12 +14,11 @@ import Testing
         #expect(Self.names.count >= 15)
     }
 
-    /// REWRITE_SCRIPTS=1 replaces the expected output with the actual output. Review the result before committing it.
     @Test(arguments: names) func `a script produces its expected output`(_ name: String) throws {
         let url = Self.directory.appendingPathComponent(name)
         let script = ScenarioScript(try String(contentsOf: url, encoding: .utf8))
         let outputs = try script.run()
-        if ProcessInfo.processInfo.environment["REWRITE_SCRIPTS"] == "1" {
+        if ScenarioScript.isRewriting {
             try script.text(with: outputs).write(to: url, atomically: true, encoding: .utf8)
             return
         }

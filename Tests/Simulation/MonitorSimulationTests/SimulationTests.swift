@@ -7,6 +7,7 @@ import Testing
 @Suite struct SimulationTests {
     private static let allKinds = Set(PlannedFault.Kind.allCases)
 
+    private static let recordedSeeds: ClosedRange<UInt64> = 1...24
     private static let seeds: ClosedRange<UInt64> = Tier.seed...Tier.seed + Tier.count(23, long: 999)
 
     /// The seeds run in small groups, so that other tests can run in between.
@@ -22,15 +23,19 @@ import Testing
                 seed: seed, monitors: seed % 2 == 0 ? 5 : 3, seconds: 30,
                 // UpgradeTests has the upgrades, because one run in hundreds locks out an old monitor.
                 kinds: Self.allKinds.subtracting([.upgrade]))
-            let violation = try Simulation(plan).runPlan()
-            #expect(violation == nil, "seed \(seed), \(plan.monitors) monitors, 30 s, no upgrades")
+            if Self.recordedSeeds.contains(seed) {
+                try RecordedRuns.check("faults", plan)
+            } else {
+                let violation = try Simulation(plan).runPlan()
+                #expect(violation == nil, "seed \(seed), \(plan.monitors) monitors, 30 s, no upgrades")
+            }
         }
     }
 
     @Test(arguments: UInt64(1)...3)
     func `failover and self-repair cause no outage under correlated faults`(seed: UInt64) throws {
         let plan = SimulationPlan(correlatedSeed: seed, monitors: seed % 2 == 0 ? 5 : 3, clients: 1)
-        #expect(try Simulation(plan).runPlan() == nil)
+        try RecordedRuns.check("correlated", plan)
     }
 
     @Test(arguments: [
@@ -43,7 +48,7 @@ import Testing
     ) throws {
         var plan = SimulationPlan(correlatedSeed: seed, monitors: monitors, clients: 1)
         plan.electsByConnectivity = connectivity
-        #expect(try Simulation(plan).runPlan() == nil)
+        try RecordedRuns.check("correlated", plan)
     }
 
     /// A one-way cut, two slow disks behind a slow link or a cut, and a crash, slow voters or a cut during a self-repair.
@@ -52,32 +57,30 @@ import Testing
         (9_107_230, 5), (12_001_030, 5), (13_005_165, 3),
     ])
     func `reactions to one fault do not prolong another`(seed: UInt64, monitors: Int) throws {
-        #expect(
-            try Simulation(SimulationPlan(correlatedSeed: seed, monitors: monitors, clients: 1)).runPlan()
-                == nil)
+        try RecordedRuns.check(
+            "correlated", SimulationPlan(correlatedSeed: seed, monitors: monitors, clients: 1))
     }
 
     @Test(arguments: UInt64(1)...6)
     func `a monitor whose disk fails periodically ends up in the quorum`(seed: UInt64) throws {
-        #expect(try Simulation(SimulationPlan(periodicSeed: seed, monitors: 3, clients: 1)).runPlan() == nil)
+        try RecordedRuns.check("periodic", SimulationPlan(periodicSeed: seed, monitors: 3, clients: 1))
     }
 
     @Test func `writes resume after a sync that the majority depends on has timed out`() throws {
         let plan = SimulationPlan(seed: 4_153_049, monitors: 3, seconds: 20, kinds: Self.allKinds)
-        #expect(try Simulation(plan).runPlan() == nil)
+        try RecordedRuns.check("faults", plan)
     }
 
     @Test func `an election that undoes the removal of a dead manager does not restart its grace`() throws {
-        #expect(
-            try Simulation(SimulationPlan(correlatedSeed: 3_103_165, monitors: 3, clients: 1)).runPlan()
-                == nil)
+        try RecordedRuns.check(
+            "correlated", SimulationPlan(correlatedSeed: 3_103_165, monitors: 3, clients: 1))
     }
 
     @Test func `a monitor that is older than a new cluster's first quorum stays out`() throws {
         var plan = SimulationPlan(
             seed: 1_700_078_055, monitors: 3, seconds: 20, clients: 2, kinds: Set(PlannedFault.Kind.allCases))
         plan.electsByConnectivity = true
-        #expect(try Simulation(plan).runPlan() == nil)
+        try RecordedRuns.check("faults", plan)
     }
 
     @Test func `the same seed gives the same trace`() throws {
