@@ -13,7 +13,7 @@ import TestSupport
 import Testing
 
 /// Compiles and runs the examples of the DocC catalogues (Sources/GROUP/MODULE/MODULE.docc), copied verbatim.
-@Suite struct DocumentationExamplesTests {
+@Suite(.ownThreads) struct DocumentationExamplesTests {
     private static let root = Repository.root
     private let small = root.appendingPathComponent("Tests/Fixtures/stores/small").path
 

@@ -5,13 +5,14 @@ import Foundation
 import NIOPosix
 import StatusPage
 import StoreAnalysis
+import TestSupport
 import Testing
 import WebPort
 
 @testable import ClusterWatch
 
 /// The timeline page and its data.
-struct PageTests {
+@Suite(.ownThreads) struct PageTests {
     private let cluster: FollowedCluster
 
     init() throws { cluster = try FollowedCluster() }

@@ -1,12 +1,13 @@
 import NIOConcurrencyHelpers
 import NIOCore
 import NIOPosix
+import TestSupport
 import Testing
 
 @testable import ClusterWatch
 
 /// Delivery of alerts to a local server.
-struct WebhookTests {
+@Suite(.ownThreads) struct WebhookTests {
     @Test func `A URL gives the host, port, path and encryption`() throws {
         let plain = try Webhook("http://127.0.0.1:8080/a/b?c=d")
         #expect((plain.host, plain.port, plain.path) == ("127.0.0.1", 8080, "/a/b?c=d") && !plain.isEncrypted)

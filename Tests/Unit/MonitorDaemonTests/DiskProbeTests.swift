@@ -5,7 +5,7 @@ import Testing
 
 @testable import MonitorDaemon
 
-@Suite(.timeLimit(.minutes(2))) struct DiskProbeTests {
+@Suite(.ownThreads, .timeLimit(.minutes(2))) struct DiskProbeTests {
     /// Polls until the probe has failed, or has completed two syncs.
     private func result(in directory: String) async throws -> DiskActivity? {
         let probe = DiskProbe(directory: directory)

@@ -6,7 +6,7 @@ import NIOPosix
 import TestSupport
 import Testing
 
-@Suite struct SmallFileTests {
+@Suite(.ownThreads) struct SmallFileTests {
     @Test func `Closing the environment waits until the newest text of a small file is written`() async throws
     {
         let directory = try TemporaryDirectory()
