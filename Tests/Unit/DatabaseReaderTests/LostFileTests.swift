@@ -70,6 +70,8 @@ import Testing
         let (keys, result) = try salvage()
         #expect(keys == (0..<20).filter { $0 != key })
         #expect(result.lost.map(\.offset) == [location.bytes.lowerBound])
+        let extent = key == 19 ? "the last changes are missing" : ": 1 changes are missing"
+        #expect(result.lost.allSatisfy { $0.reason.hasSuffix(extent) })
         #expect(!result.hasLostTables)
         #expect([13, 14].map { result.mayBeOld(sequence: $0) } == [true, key == 19])
     }
@@ -113,5 +115,88 @@ import Testing
         try #require(mkfifo("\(directory.path)/\(table)", 0o600) == 0)
         let error = #expect(throws: DatabaseReaderError.self) { try DatabaseSnapshot(path: directory.path) }
         #expect(error?.reason == "not a regular file")
+    }
+
+    @Test func `garbage between two consecutive records loses nothing`() throws {
+        let name = try file(".log")
+        var log = directory.read(name)
+        log.insert(contentsOf: [UInt8](repeating: 0x55, count: 20), at: 1024)
+        directory.write(log, to: name)
+        let (keys, result) = try salvage()
+        #expect(keys == Array(0..<20) && result.lost.isEmpty)
+    }
+
+    @Test func `a corrupt block of a table makes every value suspect`() throws {
+        let name = try file(".ldb")
+        var table = directory.read(name)
+        table[500] ^= 1
+        directory.write(table, to: name)
+        let (keys, result) = try salvage()
+        #expect(keys == Array(5..<20) && result.hasLostTables)
+    }
+
+    @Test func `a table of another size than the MANIFEST records is suspect`() throws {
+        let name = try file(".ldb")
+        directory.write(directory.read(name) + [0], to: name)
+        #expect(try salvage().result.lost.map { $0.reason.contains("but the MANIFEST records") } == [true])
+    }
+
+    @Test func `a table that the MANIFEST does not know is corruption, unless the log has its changes`()
+        throws
+    {
+        let manifest = try file("MANIFEST")
+        let (current, old) = (directory.read("CURRENT"), directory.read(manifest))
+        let log = try file(".log")
+        let logged = directory.read(log)
+        // Opening moves the log's changes to a new table.
+        _ = try TestDatabase(directory.path)
+        directory.write(current, to: "CURRENT")
+        directory.write(old, to: manifest)
+        let error = #expect(throws: DatabaseReaderError.self) { try DatabaseSnapshot(path: directory.path) }
+        #expect(error?.reason.contains("which has newer changes") == true)
+        #expect(try salvage().keys == Array(0..<20))
+        directory.write(logged, to: log)
+        #expect(try DatabaseSnapshot(path: directory.path).entries().count == 20)
+    }
+
+    @Test(arguments: [
+        ("", "0 bytes long"), ("MANIFEST-000002", "does not end with a newline"),
+        ("LOG\n", "does not name a MANIFEST"),
+    ])
+    func `CURRENT must be one line that names a MANIFEST`(text: String, reason: String) {
+        directory.write(Array(text.utf8), to: "CURRENT")
+        #expect(
+            #expect(throws: DatabaseReaderError.self) { try DatabaseSnapshot(path: directory.path) }?.reason
+                == reason)
+    }
+
+    @Test func `a file that cannot be opened is not taken for a missing one`() throws {
+        directory.remove("CURRENT")
+        try #require(symlink("CURRENT", "\(directory.path)/CURRENT") == 0)
+        #expect(
+            #expect(throws: DatabaseReaderError.self) { try DatabaseSnapshot(path: directory.path) }?.kind
+                == .unreadable)
+    }
+
+    @Test(arguments: [nil, 0] as [Int?])
+    func `a truncated table is noticed whether or not tables are held open`(limit: Int?) throws {
+        let name = try file(".ldb")
+        directory.write(directory.read(name).dropLast(), to: name)
+        let error = #expect(throws: DatabaseReaderError.self) {
+            try DatabaseSnapshot(path: directory.path, verifyChecksums: true, maximumTables: limit)
+        }
+        #expect(error?.reason.hasSuffix("in the MANIFEST") == true)
+    }
+
+    @Test func `a renamed log is told from a deleted one`() throws {
+        let open = try OpenDirectory(path: directory.path)
+        let name = try file(".log")
+        let log = try #require(try open.openIfPresent(name))
+        #expect(try !open.hasRenamed(log, from: name))
+        try #require(rename("\(directory.path)/\(name)", "\(directory.path)/recycled") == 0)
+        directory.write([], to: name)
+        #expect(try open.hasRenamed(log, from: name))
+        directory.remove("recycled")
+        #expect(try !open.hasRenamed(log, from: name))
     }
 }

@@ -23,6 +23,7 @@ struct RandomRocksDBTests {
                 try Self.compare(directory, database, &random, "seed \(seed): \(form)")
             }
         }
+        try Self.compareSalvage(directory, "seed \(seed): \(form)")
         try Self.compareCut(directory, form, &random, "seed \(seed): \(form)")
     }
 
@@ -55,6 +56,20 @@ struct RandomRocksDBTests {
         copy.write(Array(log.prefix(Int.random(in: 0...log.count, using: &random))), to: name)
         let found = try DatabaseSnapshot(path: copy.path).entries()
         #expect(try found == TestRocksDB(copy.path, form).entries(), "\(context)")
+    }
+
+    /// A salvage of an intact store has its own readers, and must find the same.
+    private static func compareSalvage(_ directory: TemporaryDirectory, _ context: String) throws {
+        let salvage = try DatabaseSalvage(path: directory.path)
+        let cursor = salvage.makeCursor()
+        var found: [Entry] = []
+        try cursor.seekToFirst()
+        while cursor.isValid {
+            found.append(Entry(key: cursor.withKey(Array.init), value: cursor.withValue(Array.init)))
+            try cursor.next()
+        }
+        #expect(try found == DatabaseSnapshot(path: directory.path).entries(), "\(context)")
+        #expect(!salvage.hasLostTables, "\(context)")
     }
 }
 

@@ -155,4 +155,22 @@ import Testing
         #expect(error?.kind == .corruption)
         #expect(try salvage().values == whole.values)
     }
+
+    @Test(arguments: StoreEngine.allCases)
+    func `A key of a lost record is not lost if it was written again`(_ engine: StoreEngine) throws {
+        var options = StoreOptions()
+        options.createIfMissing = true
+        do {
+            let store = try engine.open(path, options: options)
+            for (keys, value) in [(["x"], "first"), (["y", "z"], "second"), (["y"], "third")] {
+                var transaction = StoreTransaction()
+                for key in keys { transaction.put("aa", key, ByteBuffer(string: value)) }
+                try store.apply(transaction)
+            }
+        }
+        try change([".log"]) { bytes in bytes[bytes.range(of: Data("second".utf8))?.lowerBound ?? 0] ^= 1 }
+        let rest = try salvage()
+        #expect(rest.store.lostKeys == [StoreKey("aa", "z")])
+        #expect(rest.store.mayBeOld(StoreKey("aa", "x")))
+    }
 }
