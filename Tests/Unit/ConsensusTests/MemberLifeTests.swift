@@ -176,4 +176,47 @@ import Testing
         #expect(Set(holders) == [1, 2])
         #expect(holders == holders.sorted())
     }
+
+    @Test func `a member that compacts at each bootstrap still finds its quorum`() throws {
+        let network = try TestNetwork(options: ["mon_compact_on_bootstrap": "true"])
+        #expect(network[0].lines.contains { $0.hasPrefix("bootstrap -- finished compaction") })
+    }
+
+    @Test func `a member moves once to the addresses that a new monmap gives it`() throws {
+        let network = try TestNetwork()
+        let member = network[2].member
+        member.ownEntry.listeningAddresses = member.addressesByRank[2]
+        var map = member.monmap
+        let addresses = try #require(EntityAddressVector("v2:127.0.0.9:3300/0"))
+        map.setAddresses(addresses, of: "c")
+        #expect(member.adopt(map))
+        for _ in 0..<2 { member.bootstrap() }
+        #expect(
+            member.ownEntry.listeningAddresses == addresses && network[2].events.count { $0 == "moving" } == 1
+        )
+    }
+
+    @Test func `an obstacle to a repair is reported once, and a tick continues after it`() throws {
+        let network = try TestNetwork()
+        network[1].repairObstacle = "no space"
+        for _ in 0..<2 { network[1].member.planRepair() }
+        #expect(network[1].logged.count { $0 == "mon.b cannot replace its store: no space" } == 1)
+        network[1].repairObstacle = nil
+        network[1].member.tick()
+        network.run(0.1)
+        #expect(network[1].storeChange == .partlyUnreadable)
+    }
+
+    @Test func `an accepted value that recovery finds is counted where it was found`() throws {
+        let network = try TestNetwork()
+        network.loses = { ($0 as? MMonPaxos)?.op == .accept }
+        network.cut = (from: 0, to: 2)
+        network[0].propose("two")
+        network.run(0.01)
+        (network.loses, network.cut) = ({ _ in false }, nil)
+        network[0].member.startElection()
+        network.run(1)
+        #expect(network.members.map(\.paxos.counters.uncommittedValues) == [1, 1, 0])
+        #expect(network.values == ["two", "two", "two"])
+    }
 }

@@ -133,4 +133,51 @@ import Testing
         let answers = [2, 1, 1].flatMap { replies(MMonSync.self, to: request, from: $0, at: 0) }
         #expect(answers.map(\.op) == [.noCookie, .lastChunk, .noCookie])
     }
+
+    @Test func `a probe of another cluster is answered, and recorded as a fault`() {
+        let probe = MMonProbe(fsid: CephUUID(high: 1, low: 2), name: "c")
+        let replies = replies(MMonProbe.self, to: probe, from: 2, at: 0)
+        #expect(replies.map(\.quorum) == [[]] && leader.prober.faults == ["c": .otherCluster])
+    }
+
+    @Test func `a candidate without the monmap's features gets a nak`() {
+        var map = leader.monmap
+        map.persistentFeatures = .pacific
+        leader.replaceMap(map)
+        var proposal = network[2].member.elector.message(.propose)
+        (proposal.epoch, proposal.monFeatures) = (leader.electionEpoch + 1, [])
+        #expect(replies(MMonElection.self, to: proposal, from: 2, at: 0).map(\.op) == [.nak])
+    }
+
+    @Test func `a victory in an election that was missed starts a later one`() {
+        var victory = leader.elector.message(.victory)
+        (victory.epoch, victory.quorum) = (victory.epoch + 10, [0, 1])
+        #expect(
+            replies(MMonElection.self, to: victory, from: 0, at: 1).map(\.epoch) == [
+                victory.epoch + 1, victory.epoch + 1,
+            ])
+    }
+
+    @Test func `a value or an acceptance for another version is ignored`() {
+        var begin = leader.paxos.message(.begin)
+        (begin.pn, begin.lastCommitted) = (leader.paxos.acceptedPN, 0)
+        begin.values[2] = ByteBuffer(string: "value")
+        #expect(replies(MMonPaxos.self, to: begin, from: 0, at: 1).isEmpty && network[1].paxos.isActive)
+        network[2].writeTime = .milliseconds(50)
+        network[0].propose("two")
+        network.run(0.01)
+        var accept = network[2].paxos.message(.accept)
+        (accept.pn, accept.lastCommitted) = (leader.paxos.acceptedPN, 0)
+        #expect(replies(MMonPaxos.self, to: accept, from: 2, at: 0).isEmpty)
+    }
+
+    @Test func `a clock reading of an earlier round is ignored`() {
+        network[2].clockOffset = .seconds(-3)
+        leader.timeCheck.start()
+        let stale = MTimeCheck2(
+            op: .pong, epoch: UInt64(leader.electionEpoch), round: 99, timestamp: network[0].now)
+        network.send(stale, from: 2, to: 0)
+        network.run(0.1)
+        #expect(leader.timeCheck.skews[2]?.rounded() == -3)
+    }
 }

@@ -26,6 +26,12 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
     private(set) var failures: [String] = []
     /// The member's lines for the cluster log.
     var logged: [String] = []
+    /// The lines that the local log has at its default level.
+    var lines: [String] = []
+    /// The names of the events for the delegate, except lines of the cluster log.
+    var events: [String] = []
+    /// The transactions that were submitted to the store.
+    var writes: [(transaction: StoreTransaction, isSynced: Bool)] = []
     var clockOffset = Duration.zero
     /// How long each write takes.
     var writeTime = Duration.zero
@@ -43,6 +49,15 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
         member.servicePrefixes = ["test"]
         if try member.load() { try member.loadCommitted {} }
         member.start {}
+    }
+
+    /// Another process on this member's store, which has read the store but does not run.
+    func reloaded(monmap: MonMap? = nil, options: [String: String] = [:]) throws -> QuorumMember {
+        let other = QuorumMember(
+            name: member.name, monmap: monmap ?? member.monmap, environment: self,
+            tunables: ConsensusTunables(MonitorOptions(options)), delegate: self)
+        if try other.load() { try other.loadCommitted {} }
+        return other
     }
 
     func propose(_ text: String, finisher: @escaping (WakeReason) -> Void = { _ in }) {
@@ -63,10 +78,11 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
 
     var sites: [Set<Int>] { network.sites }
     let ownMetadata = DaemonMetadata([MonitorProgram.metadataKey: "test"])
-    var releaseLimit: ReleaseLimit { ReleaseLimit(of: member.program) }
-    let encodedCommandDescriptions = ByteBuffer()
+    var ownLimit: ReleaseLimit?
+    var releaseLimit: ReleaseLimit { ownLimit ?? ReleaseLimit(of: member.program) }
+    let encodedCommandDescriptions = ByteBuffer(string: "commands")
     let prefixesUnknownToPeers: Set<String> = []
-    let encodedFeatureMap = ByteBuffer()
+    let encodedFeatureMap = ByteBuffer(string: "features")
 
     func turn(_ body: () -> Void) { body() }
     func atEndOfTurn(_ phase: TurnPhase, _ action: @escaping () -> Void) { network.schedule(action) }
@@ -78,7 +94,8 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
     }
 
     func handle(_ event: ConsensusEvent) {
-        if case .clusterLog(_, let text) = event { logged.append(text) }
+        if case .clusterLog(_, let text) = event { return logged.append(text) }
+        events.append(String("\(event)".prefix { $0 != "(" }))
         if case .fullSyncStarted = event { fullSyncs += 1 }
         if case .storeSynced = event { #expect(throws: Never.self) { try member.loadCommitted {} } }
     }
@@ -96,7 +113,9 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
     func randomBytes(_ count: Int) -> [UInt8] { Array(repeating: 7, count: count) }
     func dataStatistics() -> DataStats { DataStats() }
     func probeDisk() -> DiskActivity? { probedDisk }
-    func log(_ level: Int, _ subsystem: LogSubsystem, _ line: @autoclosure () -> String) {}
+    func log(_ level: Int, _ subsystem: LogSubsystem, _ line: @autoclosure () -> String) {
+        if level <= 0 { lines.append(line()) }
+    }
     func restart(for change: StoreChange) { storeChange = change }
 
     func shutDown(_ reason: String) {
@@ -105,6 +124,7 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
     }
 
     func submit(_ transaction: StoreTransaction, sync: Bool, completion: @escaping (StoreError?) -> Void) {
+        writes.append((transaction, sync))
         let time = dataSyncTime.map { sync && !transaction.isEmpty ? $0 : .zero }
         network.schedule(after: time ?? writeTime) { [unowned self] in
             if sync, let time {

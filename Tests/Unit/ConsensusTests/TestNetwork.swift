@@ -23,6 +23,8 @@ final class TestNetwork {
     /// The time that messages from and to a rank take.
     var latency: [Int: Duration] = [:]
     var onSend: (any CephMessage) -> Void = { _ in }
+    /// Selects messages that are lost.
+    var loses: (any CephMessage) -> Bool = { _ in false }
     private var events: [(id: UInt64, due: Duration, action: () -> Void)] = []
     private var lastEvent: UInt64 = 0
 
@@ -88,6 +90,7 @@ final class TestNetwork {
 
     func send(_ body: any CephMessage, from sender: Int, to rank: Int) {
         onSend(body)
+        if loses(body) { return }
         guard isolated.isDisjoint(with: [sender, rank]), cut?.from != sender || cut?.to != rank else {
             return
         }
@@ -98,5 +101,17 @@ final class TestNetwork {
         schedule(after: latency[sender] ?? latency[rank] ?? .milliseconds(1)) {
             member.turn { _ = member.receive(body, from: peer) }
         }
+    }
+
+    /// The messages of one type that are sent within some seconds after `action`.
+    func messages<Message>(_: Message.Type, within seconds: Double = 1, after action: () -> Void = {})
+        -> [Message]
+    {
+        var messages: [Message] = []
+        onSend = { if let message = $0 as? Message { messages.append(message) } }
+        action()
+        run(seconds)
+        onSend = { _ in }
+        return messages
     }
 }
