@@ -10,7 +10,7 @@ import Testing
 @testable import Messenger
 
 /// Tests the limits on the resources that peers can use.
-@Suite(.serialized) struct BudgetTests {
+@Suite(.ownThreads, .serialized) struct BudgetTests {
     /// The header of a msgr v1 message, and `part` bytes of its data.
     private func beginning(ofMessageOf size: Int, with part: Int = 0) -> ByteBuffer {
         let message = WireMessage(header: MessageHeader(seq: 1, type: MessageType(999), version: 1))

@@ -59,4 +59,13 @@ import Testing
                 file: "\(directory.path)/ceph.conf", overrides: [("keyring", "absent")])
         }
     }
+
+    @Test func `a key is read from keyfile, unless it is given itself`() throws {
+        try (Self.key + "\n").write(toFile: "\(directory.path)/key", atomically: false, encoding: .utf8)
+        let given = try read("mon_host = 127.0.0.1", "key = \(Self.key)", "keyfile = absent")
+        let fromFile = try read("mon_host = 127.0.0.1", "keyfile = \(directory.path)/key")
+        for configuration in [given, fromFile] {
+            #expect(configuration.keyring.keys[TestKeys.admin]?.key == CryptoKey(base64: Self.key))
+        }
+    }
 }

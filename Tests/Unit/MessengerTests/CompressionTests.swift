@@ -129,4 +129,14 @@ struct CompressionTests {
         strict.compression = .snappy
         #expect(throws: WireError.self) { try FrameTests.read(&strict, bytes) }
     }
+
+    @Test(arguments: FrameCompression.allCases)
+    func `an empty segment stays empty, and an impossible size is refused below the limit too`(
+        method: FrameCompression
+    ) throws {
+        #expect(try method.expand(ByteBuffer(), limit: 10).readableBytes == 0)
+        let claim = ByteBuffer(bytes: [0x80, 0x80, 0x04, 0])
+        let error = #expect(throws: WireError.self) { try FrameCompression.snappy.expand(claim, limit: .max) }
+        #expect(error?.description.contains("claims to be 65536 bytes") == true)
+    }
 }

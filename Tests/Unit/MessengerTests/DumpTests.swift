@@ -1,10 +1,11 @@
 import CephAuth
 import CephCommon
+import TestSupport
 import Testing
 
 @testable import Messenger
 
-@Suite struct DumpTests {
+@Suite(.ownThreads) struct DumpTests {
     @Test(arguments: [(ConnectionMode.secure, "AES-128-GCM"), (.crc, "PLAIN")])
     func `the dump of a connection says how it is encrypted`(_ mode: ConnectionMode, _ name: String)
         async throws

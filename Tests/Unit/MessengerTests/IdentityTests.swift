@@ -3,12 +3,13 @@ import CephCluster
 import CephEncoding
 import CephMessages
 import NIOCore
+import TestSupport
 import Testing
 
 @testable import Messenger
 
 /// Tests peers that claim a false identity.
-struct IdentityTests {
+@Suite(.ownThreads) struct IdentityTests {
     /// Over msgr v1 only monitors authenticate in the handshake. Other peers use `MAuth` messages later.
     @Test(arguments: [(false, EntityType.mon), (false, .osd), (false, .mds), (false, .mgr), (true, .mon)])
     func `a client's key cannot authenticate a monitor or a daemon`(isV1: Bool, type: EntityType) throws {

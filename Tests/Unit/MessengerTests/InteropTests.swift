@@ -11,7 +11,7 @@ import Testing
 @testable import Messenger
 
 /// Tests this messenger as a client of ceph-mon.
-@Suite(.serialized, .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
+@Suite(.ownThreads, .serialized, .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
 final class CephMonitorInteropTests {
     static func freshMonitor() throws -> (
         CephMonitor, directory: TemporaryDirectory, keyring: KeyRing, address: String
@@ -87,7 +87,7 @@ final class CephMonitorInteropTests {
 }
 
 /// Tests this messenger as a server for Ceph's clients.
-@Suite(.serialized, .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
+@Suite(.ownThreads, .serialized, .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
 struct CephClientInteropTests {
     @Test(arguments: [
         (EntityAddress.Kind.msgr2, ConnectionMode.secure), (.msgr2, .crc), (.legacy, .crc),
@@ -146,7 +146,7 @@ struct CephClientInteropTests {
 }
 
 /// Tests this messenger as a peer monitor of a real ceph-mon.
-@Suite(.serialized, .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
+@Suite(.ownThreads, .serialized, .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"))
 struct CephPeerInteropTests {
     @Test(arguments: [false, true])
     func `monitors of both kinds probe each other, over sockets that break`(isV1: Bool) async throws {

@@ -8,7 +8,7 @@ import Testing
 @testable import Messenger
 
 /// How a messenger sets up, limits and ends its connections.
-@Suite(.serialized) struct LifecycleTests {
+@Suite(.ownThreads, .serialized) struct LifecycleTests {
     private let network = TestNetwork(modes: [.crc])
     private let served = Recorder(echoes: true)
 
@@ -187,7 +187,7 @@ import Testing
             return formatter.text.contains("tcpi_state")
         }
         let fields = [
-            #""nonce":0"#, #""my_name":{"#, #""my_addrs":{"#, #""connections_count":0"#,
+            #"{"nonce":0"#, #""my_name":{"#, #""my_addrs":{"#, #""connections_count":0"#,
             #""state":"STATE_CONNECTION_ESTABLISHED","messenger_nonce":0"#,
             #""connected":true,"loopback":false"#,
             #""tcpi_state":"established""#, #""tcpi_rtt_us":"#, #""tcpi_options":["#, #""conn_id":"#,

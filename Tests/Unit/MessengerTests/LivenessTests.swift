@@ -1,9 +1,10 @@
 import CephEncoding
+import TestSupport
 import Testing
 
 @testable import Messenger
 
-@Suite struct LivenessTests {
+@Suite(.ownThreads) struct LivenessTests {
     @Test func `a message leaves the dispatch throttle once, when it is handed over`() throws {
         let throttle = MessageThrottle(name: "dispatch", maximumBytes: 100)
         try #require(throttle.take(60))

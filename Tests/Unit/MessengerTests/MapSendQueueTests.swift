@@ -5,7 +5,7 @@ import Testing
 
 @testable import Messenger
 
-@Suite struct MapSendQueueTests {
+@Suite(.ownThreads) struct MapSendQueueTests {
     @Test func `a large map waits while unread copies fill the budget, until the stalled peer is closed`()
         async throws
     {

@@ -6,6 +6,7 @@ import CephMessages
 import NIOConcurrencyHelpers
 import NIOCore
 import NIOPosix
+import TestSupport
 import Testing
 
 @testable import Messenger
@@ -80,7 +81,7 @@ final class Recorder: Dispatcher {
     }
 }
 
-@Suite(.serialized) struct MessengerTests {
+@Suite(.ownThreads, .serialized) struct MessengerTests {
     @Test(arguments: [false, true], [TestAddress.anyPorts, TestAddress.anyV6])
     func `a client and a monitor talk over sockets`(isV1: Bool, addresses: EntityAddressVector) async throws {
         let network = TestNetwork()

@@ -10,7 +10,7 @@ import Testing
 @testable import Messenger
 
 /// What a client does besides sending commands to its monitor.
-@Suite(.serialized) struct MonClientSessionTests {
+@Suite(.ownThreads, .serialized) struct MonClientSessionTests {
     private typealias Cluster = MonClientTests.Cluster
 
     @Test(arguments: [false, true])
@@ -116,6 +116,60 @@ import Testing
         let lost = cluster.client { $0.monitors = [] }
         await #expect(throws: MonClientError.noMonitors) { try await lost.connect() }
         for client in [impostor, lost] { await client.shutdown() }
+        await cluster.shutdown()
+    }
+
+    @Test func `a monitor that does not acknowledge keepalives in time is left`() async throws {
+        let cluster = try await Cluster(1)
+        let client = cluster.client { ($0.pingInterval, $0.pingTimeout) = (.milliseconds(10), .zero) }
+        try await client.connect()
+        try await eventually("the client has returned") {
+            cluster.scripts[0].state.withLockedValue { $0.subscriptions.count > 1 }
+        }
+        await client.shutdown()
+        await cluster.shutdown()
+    }
+
+    @Test func `a session outlives the timeout of its hunt, and the loss of another connection`() async throws
+    {
+        let cluster = try await Cluster(1)
+        let client = cluster.client { $0.huntInterval = .milliseconds(200) }
+        try await client.connect()
+        let session = try #require(client.connection)
+        client.lost(try #require(client.messenger).connect(to: session.peerAddresses, type: .mon), .lossy)
+        try await Task.sleep(for: .milliseconds(300))
+        #expect(client.connection == session)
+        await client.shutdown()
+        await cluster.shutdown()
+    }
+
+    @Test(arguments: [nil, EntityAddress.Kind.legacy])
+    func `commands that wait for a session are sent once`(kind: EntityAddress.Kind?) async throws {
+        let cluster = try await Cluster(1)
+        let client = cluster.client { ($0.onlyKind, $0.huntInterval) = (kind, .seconds(60)) }
+        let count = NIOLockedValueBox(0)
+        // One command per millisecond meets every step of the handshake.
+        for number in 0..<50 {
+            client.command("\(number)") { _ in count.withLockedValue { $0 += 1 } }
+            try await Task.sleep(for: .milliseconds(1))
+        }
+        try await eventually("all commands have replies") { count.withLockedValue { $0 } == 50 }
+        let commands = cluster.scripts[0].state.withLockedValue { $0.commands }
+        #expect(commands.compactMap { Int($0) }.sorted() == Array(0..<50))
+        await client.shutdown()
+        await cluster.shutdown()
+    }
+
+    @Test func `a monitor that sends an unreadable monmap is left`() async throws {
+        let cluster = try await Cluster(1)
+        let lines = NIOLockedValueBox<[String]>([])
+        let client = cluster.client { $0.log = { _, line in lines.withLockedValue { $0.append(line) } } }
+        try await client.connect()
+        let session = try #require(client.connection)
+        client.received(MessageEnvelope(MMonMap(monMap: ByteBuffer(string: "x"))), on: session)
+        #expect(session.isClosed)
+        #expect(lines.withLockedValue { $0 }.contains { $0.hasPrefix("cannot decode the monmap") })
+        await client.shutdown()
         await cluster.shutdown()
     }
 }

@@ -9,7 +9,7 @@ import Testing
 
 @testable import Messenger
 
-@Suite(.serialized) struct MonClientTests {
+@Suite(.ownThreads, .serialized) struct MonClientTests {
     struct Cluster {
         let keys: TestKeys
         let scripts: [ScriptedMonitor]

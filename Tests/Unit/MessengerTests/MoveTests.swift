@@ -1,11 +1,12 @@
 import CephEncoding
 import Glibc
 import NIOCore
+import TestSupport
 import Testing
 
 @testable import Messenger
 
-@Suite(.serialized) struct MoveTests {
+@Suite(.ownThreads, .serialized) struct MoveTests {
     /// Moves a monitor to the same ports on another address of this host, where they are free.
     private func move(_ monitor: Messenger) async throws -> EntityAddressVector {
         for host in UInt8(2)...200 {

@@ -235,4 +235,62 @@ import Testing
         for _ in 0..<2 { throttle.give(10) }
         #expect([throttle.totals.refused, throttle.totals.woken, throttle.totals.given] == [1, 1, 2])
     }
+
+    @Test(arguments: [false, true])
+    func `a peer of msgr v1 may name its own number, but not another type's`(isV2: Bool) {
+        let connection = socket(1).connection
+        connection.recordPeer(type: .mon, policy: .losslessPeerReuse(), over: 1)
+        connection.state.withLockedValue { $0.isV2 = isV2 }
+        #expect(!connection.isLossy)
+        for (seq, source) in [(UInt64(1), EntityName(.mon, 4)), (2, EntityName(.osd, 5))] {
+            #expect(connection.receive(MessageHeader(seq: seq, source: source), over: 1))
+        }
+        #expect(connection.peerName == EntityName(.mon, isV2 ? -1 : 4))
+    }
+
+    @Test func `nothing is sent before a session is open, and several messages cause one flush`() {
+        let connection = socket(1, policy: .losslessPeerReuse()).connection
+        connection.send(ping(1))
+        #expect(state(of: connection).phase == .handshaking && connection.takeBatch(over: 1) == nil)
+        #expect(connection.becameReady(wire, acknowledged: nil, over: 1))
+        func isFlushDue() -> Bool { connection.state.withLockedValue { "\($0.work())" } != "none" }
+        #expect(!isFlushDue())
+        _ = connection.takeBatch(over: 1)
+        #expect([isFlushDue(), isFlushDue()] == [true, false])
+    }
+
+    @Test(arguments: [false, true])
+    func `only a lossless session has a cookie, and the accepting side decides which it is`(isLossy: Bool) {
+        let connection = socket(1, policy: isLossy ? .lossyClient() : .losslessClient()).connection
+        #expect((connection.makeOpening(Self.peer.front, messenger, over: 1)?.clientCookie == 0) == isLossy)
+        _ = connection.apply(.accepted(SessionAcceptance(isLossy: !isLossy)), messenger, over: 1)
+        #expect(connection.isLossy == !isLossy)
+    }
+
+    @Test func `a lossy connection is closed by the first message beyond the limit`() {
+        let connection = socket(1).connection
+        for _ in 0..<messenger.configuration.maximumQueuedMessages { connection.send(ping(1)) }
+        #expect(!connection.isClosed)
+        connection.send(ping(1))
+        #expect(connection.isClosed)
+    }
+
+    @Test func `closing a replaced connection leaves its successor registered`() throws {
+        let old = try accept(.new(clientCookie: 5), over: 1).verdict.connection
+        let new = try accept(.v1(connectSeq: 0), over: 2).verdict.connection
+        old.markDown()
+        #expect(messenger.connections == [new])
+    }
+
+    @Test func `the oldest unprotected socket is evicted, and only monitors exceed the limit of peers`() {
+        var limits = SocketLimits(unauthenticated: 1, peers: 1)
+        limits.protectedUnauthenticated = 1
+        let budget = SocketBudget(limits)
+        #expect([1, 2, 3].map { budget.enter(socket($0).transport)?.id } == [nil, nil, 2])
+        #expect(budget.makeEvictable(1)?.id == 3)
+        let admitted = [(1, false), (4, false), (5, true)].map { budget.markAuthenticated($0, isMonitor: $1) }
+        #expect(admitted == [true, false, true])
+        for id: UInt64 in [1, 5] { budget.leave(id) }
+        #expect(!budget.isFull)
+    }
 }

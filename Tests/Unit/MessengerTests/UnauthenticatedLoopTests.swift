@@ -9,7 +9,7 @@ import Testing
 @testable import Messenger
 
 /// Unauthenticated peers have an event loop of their own.
-@Suite(.serialized) struct UnauthenticatedLoopTests {
+@Suite(.ownThreads, .serialized) struct UnauthenticatedLoopTests {
     @Test(arguments: [false, true])
     func `a socket changes loops when its peer authenticates, and loses no message`(isV1: Bool) async throws {
         let unauthenticated = MultiThreadedEventLoopGroup(numberOfThreads: 1)
