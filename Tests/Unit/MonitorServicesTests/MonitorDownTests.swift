@@ -11,4 +11,16 @@ import Testing
             #expect((monitor.services.health.report.checks.checks["MON_DOWN"] != nil) == isReported)
         }
     }
+
+    @Test func `a monitor that was just added has time to join`() throws {
+        let options = MonitorOptions([
+            "mon_down_mkfs_grace": "0", "mon_down_uptime_grace": "0", "mon_down_added_grace": "30",
+        ])
+        let (monitor, environment) = try StubMonitor.newCluster(options: options, release: .tentacle)
+        try monitor.run("mon add", ["name": "b", "addr": "10.0.0.2"])
+        for isReported in [false, true] {
+            try environment.advance(by: .seconds(25))
+            #expect((monitor.services.health.report.checks.checks["MON_DOWN"] != nil) == isReported)
+        }
+    }
 }

@@ -211,4 +211,44 @@ import Testing
         #expect(throws: CommandError.self) { try group.change { try $0.create("x") } }
         #expect(group.gateways.count == 16)
     }
+
+    @Test(arguments: ["a", "c"])
+    func `a created gateway takes the place of one that is being deleted`(_ name: String) throws {
+        let group = try Group(["a", "b"])
+        group.change {
+            $0.gatewayWentDown("a")
+            $0.beginDeletion(of: "a")
+        }
+        #expect(try group.change { try $0.create(name) })
+        let gateway = try #require(group.gateways[name])
+        #expect(gateway.availability == .created && gateway.hasStarted && gateway.groupID == 0)
+        #expect(group.gateways.count == 2 && group.timers.keys.allSatisfy(group.gateways.contains))
+    }
+
+    @Test(arguments: [("a", "b b"), ("b", "- -")])
+    func `a failback is called off when one of its gateways is lost`(_ lost: String, _ places: String) throws
+    {
+        let group = try Group(["a", "b"])
+        group.change { $0.gatewayWentDown("a") }
+        for name in ["b", "a"] { group.serve(name) }
+        group.change { lost == "a" ? $0.gatewayWentDown("a") : $0.gatewayHasNothing("b") }
+        #expect(group.places == places && group.gateways["a"]?.states[0] == .standby)
+    }
+
+    @Test func `a location that returns in part gets all of its groups back`() throws {
+        let group = try Group(["a", "b", "c"], locations: ["x", "x", "y"])
+        for name in ["a", "b"] {
+            group.change { $0.gatewayWentDown(name) }
+            group.serve("c")
+        }
+        try group.change { try $0.declareLost("x") }
+        group.serve("a")
+        try group.change { try $0.declareFound("x") }
+        #expect(throws: CommandError.self) { try group.change { try $0.declareFound("x") } }
+        for _ in 0..<5 {
+            group.settle()
+            for name in ["a", "c"] { group.serve(name) }
+        }
+        #expect(group.places == "a a c" && group.disasters.isEmpty)
+    }
 }

@@ -39,4 +39,20 @@ import Testing
         let range = try service.snapshots.purgedRange(1, holding: 2)
         #expect(range?.begin == 2 && range?.end == 5)
     }
+
+    @Test func `snapshots that were never removed, or are purged already, make no epoch`() throws {
+        let world = try OSDCluster(osds: 2, settings: ["mon_max_snap_prune_per_epoch": "1"])
+        let service = world.monitor.services.osdMaps
+        try world.createPool("p", pgs: 1)
+        try world.tell(MRemoveSnaps(snaps: [1: [2, 4]]), from: world.osd(0))
+        func purge(_ snaps: [UInt64]) throws -> [UInt64] {
+            var purged = SnapIntervalSet()
+            for snap in snaps { purged.insert(snap) }
+            let epoch = world.map.epoch
+            service.changeWithoutRequest { try service.snapshots.takePurgedSnaps([1: purged]) }
+            try world.environment.advance(by: .seconds(2))
+            return world.map.epoch == epoch ? [] : world.map.newPurgedSnaps[1]?.intervals.map(\.start) ?? [0]
+        }
+        #expect(try [purge([7]), purge([2, 4]), purge([2]), purge([4])] == [[], [2], [], [4]])
+    }
 }
