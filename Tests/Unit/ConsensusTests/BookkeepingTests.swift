@@ -8,7 +8,7 @@ import Testing
 
 @testable import Consensus
 
-/// The value types in which consensus keeps its books.
+/// The value types that hold the state of consensus.
 @Suite struct BookkeepingTests {
     @Test func `the quorum's clock stops outside a quorum, and when a tick is overdue`() {
         var clock = QuorumClock()
@@ -24,7 +24,8 @@ import Testing
     {
         func reply(pn: UInt64, lastCommitted: UInt64 = 4) -> MMonPaxos {
             var reply = MMonPaxos(op: .last)
-            (reply.uncommittedPN, reply.lastCommitted) = (pn, lastCommitted)
+            reply.uncommittedPN = pn
+            reply.lastCommitted = lastCommitted
             reply.values[lastCommitted + 1] = ByteBuffer(string: "\(pn)")
             return reply
         }
@@ -71,12 +72,14 @@ import Testing
         #expect([339, 340].map { backoff.trustsRefusal(at: .seconds($0)) } == [false, true])
     }
 
-    @Test func `a renewal is answered once every peon has acknowledged it`() {
+    @Test func `a renewal gets its reply once every peon has acknowledged it`() {
         var leases = LeaderLeases(peons: [1, 2])
         leases.noteRenewal(expiring: UTime(seconds: 9), at: .seconds(4))
         leases.noteAcknowledgement(from: 1, stamp: UTime(seconds: 9))
-        #expect(!leases.haveAllReplied && leases.acknowledged == .zero)
+        #expect(!leases.haveAllReplied)
+        #expect(leases.acknowledged == .zero)
         leases.noteAcknowledgement(from: 2, stamp: UTime(seconds: 9))
-        #expect(leases.haveAllReplied && leases.acknowledged == .seconds(4))
+        #expect(leases.haveAllReplied)
+        #expect(leases.acknowledged == .seconds(4))
     }
 }

@@ -23,7 +23,8 @@ import Testing
 
     @Test func `a new cluster starts with the configured members, and still probes the others`() throws {
         let member = try member(members: "a, x, y")
-        #expect(member.monmap.ranks == ["x", "y", "a"] && member.monmap.removedRanks.isEmpty)
+        #expect(member.monmap.ranks == ["x", "y", "a"])
+        #expect(member.monmap.removedRanks.isEmpty)
         #expect(member.addressesByRank.map(\.front.nonce) == [2, 3, 0])
         #expect(member.prober.extraPeers == [addresses[1], addresses[2]])
         #expect(try self.member(epoch: 1, members: "a").monmap.ranks == ["a", "b", "c"])
@@ -35,7 +36,8 @@ import Testing
         member.beginProbing()
         #expect(InitialMembers(member: member).learn(from: MMonProbe(name: "x"), at: addresses[1]))
         // The bootstrap has sorted the ranks by address.
-        #expect(member.monmap.ranks == ["a", "x"] && member.addressesByRank == [addresses[0], addresses[1]])
+        #expect(member.monmap.ranks == ["a", "x"])
+        #expect(member.addressesByRank == [addresses[0], addresses[1]])
         #expect(!InitialMembers(member: member).learn(from: MMonProbe(name: "x"), at: addresses[2]))
         member.shutDown()
     }

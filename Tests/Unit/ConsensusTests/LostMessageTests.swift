@@ -39,7 +39,8 @@ import Testing
         let epoch = network[0].member.electionEpoch
         lose(.leaseAck, in: network)
         network.run(14)
-        #expect(timeouts(of: network[0]) == [0, 1, 0] && network[0].member.electionEpoch > epoch)
+        #expect(timeouts(of: network[0]) == [0, 1, 0])
+        #expect(network[0].member.electionEpoch > epoch)
     }
 
     @Test(arguments: [MMonPaxos.Op.collect, .last])
@@ -73,10 +74,13 @@ import Testing
         formatter.object("status") { member.dumpSync(to: &$0) }
         #expect(formatter.text.contains(#""sync_provider":"v2:127.0.0."#))
         // A new process would not copy from a peer that is behind the erased store.
-        #expect(try network[2].memory.version(.syncFloor) == 1 && member.sync.lastCommittedFloor == 1)
+        #expect(try network[2].memory.version(.syncFloor) == 1)
+        #expect(member.sync.lastCommittedFloor == 1)
         network.loses = { _ in false }
         network.run(10)
-        #expect(network.values[2] == "9" && network[2].fullSyncs == 2 && member.sync.lastCommittedFloor == 0)
+        #expect(network.values[2] == "9")
+        #expect(network[2].fullSyncs == 2)
+        #expect(member.sync.lastCommittedFloor == 0)
     }
 
     @Test func `a copy starts again after an invalid chunk`() throws {
@@ -102,7 +106,8 @@ import Testing
         transaction.put(.acceptedPN, version: 9002)
         try network[2].memory.apply(transaction)
         network.run(10)
-        #expect(network[2].member.isPeon && network[2].paxos.acceptedPN > 9002)
+        #expect(network[2].member.isPeon)
+        #expect(network[2].paxos.acceptedPN > 9002)
     }
 
     @Test(arguments: [(0, 0, true), (0, 41, false), (3, 0, false)] as [(Int, Double, Bool)])
@@ -148,11 +153,14 @@ import Testing
         network.run(10)
         network[2].lines = []
         for _ in 0..<2 { prober.recordWrongKey(at: network[2].member.addressesByRank[0]) }
-        #expect(network[2].lines.count == 1 && prober.faults == ["a": .wrongKey])
+        #expect(network[2].lines.count == 1)
+        #expect(prober.faults == ["a": .wrongKey])
         network.run(62)
         #expect(network[2].lines.count { $0.hasPrefix("No quorum: 2 of 3") } == 2)
         network.isolated = []
         network.run(5)
-        #expect(prober.results.isEmpty && prober.faults.isEmpty && prober.outsideQuorum.isEmpty)
+        #expect(prober.results.isEmpty)
+        #expect(prober.faults.isEmpty)
+        #expect(prober.outsideQuorum.isEmpty)
     }
 }

@@ -213,7 +213,8 @@ import Testing
         network.cut = (from: 0, to: 2)
         network[0].propose("two")
         network.run(0.01)
-        (network.loses, network.cut) = ({ _ in false }, nil)
+        network.loses = { _ in false }
+        network.cut = nil
         network[0].member.startElection()
         network.run(1)
         #expect(network.members.map(\.paxos.counters.uncommittedValues) == [1, 1, 0])

@@ -13,14 +13,16 @@ import Testing
         strategy: MonMap.ElectionStrategy
     ) throws {
         let network = try TestNetwork { $0.strategy = strategy }
-        let (leader, peon) = (network[0].member, network[1].member)
+        let leader = network[0].member
+        let peon = network[1].member
         let messages = network.messages(MMonElection.self, after: leader.startElection)
         #expect(messages.map(\.op) == [.propose, .propose, .ack, .ack, .victory, .victory])
         #expect(messages.allSatisfy { ($0.scoring.readableBytes > 0) == (strategy == .connectivity) })
         #expect((messages.first?.sharing.readableBytes ?? 0 > 0) == (strategy == .connectivity))
         #expect(messages.first { $0.op == .ack }?.metadata == network[1].ownMetadata.values)
         #expect(messages.last?.sharing == network[0].encodedCommandDescriptions)
-        let (own, learned) = (leader.quorumState.terms, peon.quorumState.terms)
+        let own = leader.quorumState.terms
+        let learned = peon.quorumState.terms
         #expect(
             own.features == learned.features && own.monFeatures == learned.monFeatures
                 && own.release == learned.release)
@@ -35,15 +37,19 @@ import Testing
             network.messages(MMonElection.self, within: 0.1, after: network[0].member.startElection).first {
                 $0.op == .ack
             })
-        #expect(vote.monRelease == limit.release && vote.monFeatures == limit.features)
+        #expect(vote.monRelease == limit.release)
+        #expect(vote.monFeatures == limit.features)
     }
 
-    @Test func `a vote's promise survives the wire, and counts only for the same monmap`() throws {
+    @Test func `a vote's terms survive the wire, and its released ranks count only for the same monmap`()
+        throws
+    {
         let network = try TestNetwork()
         var vote = network[1].member.elector.message(.ack)
         PeerCodec.add(VoteTerms(mode: .heartbeats, promise: .seconds(2), released: [0, 2]), toVote: &vote)
         func terms() -> VoteTerms { network[0].member.elector.voter(of: vote, .own).terms }
-        #expect(terms().promise == .seconds(2) && terms().released == [0, 2])
+        #expect(terms().promise == .seconds(2))
+        #expect(terms().released == [0, 2])
         vote.monMap = ByteBuffer()
         #expect(terms().released == [])
         // ceph-mon reports nothing, and may have acknowledged a lease just now.
@@ -53,7 +59,8 @@ import Testing
 
     @Test func `a round's messages name its number, version and epoch`() throws {
         let network = try TestNetwork(cephMon: 2)
-        let (pn, epoch) = (network[0].paxos.acceptedPN, network[0].member.electionEpoch)
+        let pn = network[0].paxos.acceptedPN
+        let epoch = network[0].member.electionEpoch
         let messages = network.messages(MMonPaxos.self, within: 0.01) { network[0].propose("two") }
         #expect(messages.map(\.op) == [.begin, .accept, .commit, .lease, .leaseAck].flatMap { [$0, $0] })
         #expect(messages.map(\.lastCommitted) == [1, 1, 1, 1, 2, 2, 2, 2, 2, 2])
@@ -80,7 +87,7 @@ import Testing
         #expect(network[0].member.prober.extraPeers.isEmpty)
     }
 
-    @Test func `a monitor that exits the quorum tells its peers of the next epoch`() throws {
+    @Test func `a monitor that exits the quorum sends its peers the next epoch`() throws {
         let network = try TestNetwork()
         let epoch = network[2].member.electionEpoch
         let messages = network.messages(

@@ -25,8 +25,10 @@ import Testing
         func numbers(_ paxos: Paxos) -> [UInt64] {
             [paxos.lastPN, paxos.acceptedPN, paxos.firstCommitted, paxos.lastCommitted]
         }
-        #expect(numbers(new.paxos) == numbers(old.paxos) && numbers(new.paxos).suffix(3) == [100, 1, 1])
-        #expect(new.electionEpoch == old.electionEpoch && new.hasEverJoined)
+        #expect(numbers(new.paxos) == numbers(old.paxos))
+        #expect(numbers(new.paxos).suffix(3) == [100, 1, 1])
+        #expect(new.electionEpoch == old.electionEpoch)
+        #expect(new.hasEverJoined)
         #expect(new.featureRequirements.store == old.featureRequirements.store)
         let store = network[rank].memory
         #expect(
@@ -104,7 +106,8 @@ import Testing
         network.isolated = [2]
         network.run(50)
         let tracker = network[0].member.elector.tracker
-        #expect(tracker.totalScore(of: 2).liveCount == 0 && tracker.epoch == network[0].member.electionEpoch)
+        #expect(tracker.totalScore(of: 2).liveCount == 0)
+        #expect(tracker.epoch == network[0].member.electionEpoch)
         // Each second of silence costs a thousandth.
         #expect(abs((tracker.reports[0]?.history[2] ?? 0) - 0.95) < 0.005)
         var smaller = network.monmap
@@ -118,13 +121,15 @@ import Testing
         func scrubs() -> Int { network[0].logged.count { $0.hasPrefix("scrub ok on 0,1,2") } }
         #expect(scrub.age(of: scrub.record) == nil)
         network.run(25)
-        #expect(scrubs() == 1 && scrub.age(of: scrub.record) == .seconds(5))
+        #expect(scrubs() == 1)
+        #expect(scrub.age(of: scrub.record) == .seconds(5))
         // An election does not postpone the next one.
         network[0].member.startElection()
         network.run(27)
         #expect(scrubs() == 2)
         network.run(30)
-        #expect(scrubs() == 3 && !network[0].lines.contains { $0.hasPrefix("scrub interrupted") })
+        #expect(scrubs() == 3)
+        #expect(!network[0].lines.contains { $0.hasPrefix("scrub interrupted") })
     }
 
     @Test(arguments: [(7.0, true), (30, false)])
@@ -137,7 +142,8 @@ import Testing
         #expect(scrub.record.isUnfinished)
         network.loses = { _ in false }
         network.run(5)
-        #expect(!scrub.isRunning && scrub.record.isUnfinished == !finishes)
+        #expect(!scrub.isRunning)
+        #expect(scrub.record.isUnfinished == !finishes)
         #expect(network[0].logged.contains { $0.hasPrefix("scrub did not finish") } == !finishes)
     }
 }

@@ -134,10 +134,11 @@ import Testing
         #expect(answers.map(\.op) == [.noCookie, .lastChunk, .noCookie])
     }
 
-    @Test func `a probe of another cluster is answered, and recorded as a fault`() {
+    @Test func `a probe of another cluster gets a reply, and is recorded as a fault`() {
         let probe = MMonProbe(fsid: CephUUID(high: 1, low: 2), name: "c")
         let replies = replies(MMonProbe.self, to: probe, from: 2, at: 0)
-        #expect(replies.map(\.quorum) == [[]] && leader.prober.faults == ["c": .otherCluster])
+        #expect(replies.map(\.quorum) == [[]])
+        #expect(leader.prober.faults == ["c": .otherCluster])
     }
 
     @Test func `a candidate without the monmap's features gets a nak`() {
@@ -145,7 +146,8 @@ import Testing
         map.persistentFeatures = .pacific
         leader.replaceMap(map)
         var proposal = network[2].member.elector.message(.propose)
-        (proposal.epoch, proposal.monFeatures) = (leader.electionEpoch + 1, [])
+        proposal.epoch = leader.electionEpoch + 1
+        proposal.monFeatures = []
         #expect(replies(MMonElection.self, to: proposal, from: 2, at: 0).map(\.op) == [.nak])
     }
 
@@ -160,14 +162,17 @@ import Testing
 
     @Test func `a value or an acceptance for another version is ignored`() {
         var begin = leader.paxos.message(.begin)
-        (begin.pn, begin.lastCommitted) = (leader.paxos.acceptedPN, 0)
+        begin.pn = leader.paxos.acceptedPN
+        begin.lastCommitted = 0
         begin.values[2] = ByteBuffer(string: "value")
-        #expect(replies(MMonPaxos.self, to: begin, from: 0, at: 1).isEmpty && network[1].paxos.isActive)
+        #expect(replies(MMonPaxos.self, to: begin, from: 0, at: 1).isEmpty)
+        #expect(network[1].paxos.isActive)
         network[2].writeTime = .milliseconds(50)
         network[0].propose("two")
         network.run(0.01)
         var accept = network[2].paxos.message(.accept)
-        (accept.pn, accept.lastCommitted) = (leader.paxos.acceptedPN, 0)
+        accept.pn = leader.paxos.acceptedPN
+        accept.lastCommitted = 0
         #expect(replies(MMonPaxos.self, to: accept, from: 2, at: 0).isEmpty)
     }
 

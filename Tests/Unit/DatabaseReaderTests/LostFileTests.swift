@@ -123,7 +123,8 @@ import Testing
         log.insert(contentsOf: [UInt8](repeating: 0x55, count: 20), at: 1024)
         directory.write(log, to: name)
         let (keys, result) = try salvage()
-        #expect(keys == Array(0..<20) && result.lost.isEmpty)
+        #expect(keys == Array(0..<20))
+        #expect(result.lost.isEmpty)
     }
 
     @Test func `a corrupt block of a table makes every value suspect`() throws {
@@ -132,7 +133,8 @@ import Testing
         table[500] ^= 1
         directory.write(table, to: name)
         let (keys, result) = try salvage()
-        #expect(keys == Array(5..<20) && result.hasLostTables)
+        #expect(keys == Array(5..<20))
+        #expect(result.hasLostTables)
     }
 
     @Test func `a table of another size than the MANIFEST records is suspect`() throws {
@@ -145,7 +147,8 @@ import Testing
         throws
     {
         let manifest = try file("MANIFEST")
-        let (current, old) = (directory.read("CURRENT"), directory.read(manifest))
+        let current = directory.read("CURRENT")
+        let old = directory.read(manifest)
         let log = try file(".log")
         let logged = directory.read(log)
         // Opening moves the log's changes to a new table.

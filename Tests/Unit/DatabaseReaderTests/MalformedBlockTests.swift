@@ -29,7 +29,7 @@ import Testing
     }
 
     /// The cursor has read another block before, whose last key must not complete this one's.
-    @Test(arguments: malformed) func `a data block's error names its place`(block: [UInt8], reason: String)
+    @Test(arguments: malformed) func `a data block's error gives its location`(block: [UInt8], reason: String)
         throws
     {
         let storage = CurrentEntry.makeStorage()
@@ -44,12 +44,16 @@ import Testing
             try cursor.attach(bytes, file: "table", blockOffset: 77)
             #expect(!storage.pointee.isValid)
             let error = #expect(throws: DatabaseReaderError.self) { try withKey(9, cursor.seek) }
-            #expect(error?.reason == reason && error?.file == "table" && error?.offset == 77)
+            #expect(error?.reason == reason)
+            #expect(error?.file == "table")
+            #expect(error?.offset == 77)
             #expect(!storage.pointee.isValid)
         }
     }
 
-    @Test(arguments: malformed) func `an index block's error names its place`(block: [UInt8], reason: String)
+    @Test(arguments: malformed) func `an index block's error gives its location`(
+        block: [UInt8], reason: String
+    )
         throws
     {
         let cursor = IndexBlockCursor()
@@ -62,7 +66,9 @@ import Testing
             try cursor.attach(bytes, IndexEncoding(), file: "table", blockOffset: 77, limit: 5)
             #expect(cursor.handle == nil)
             let error = #expect(throws: DatabaseReaderError.self) { try withKey(9, cursor.seek) }
-            #expect(error?.reason == reason && error?.file == "table" && error?.offset == 77)
+            #expect(error?.reason == reason)
+            #expect(error?.file == "table")
+            #expect(error?.offset == 77)
         }
     }
 
@@ -107,7 +113,7 @@ import Testing
         #expect(unpack([1, 2, 3], .bzip2, hasSize: false) == "malformed bzip2 block")
     }
 
-    @Test func `a compressed record must be a whole frame of a known compression`() throws {
+    @Test func `a compressed record must be a complete frame of a known compression`() throws {
         func unpack(_ record: [UInt8], type: [UInt8]) -> String {
             do {
                 let unpacker = try type.withUnsafeBufferPointer {

@@ -36,7 +36,7 @@ import Testing
     }
 
     @Test(arguments: [((10 << 20) - 1, 1), (10 << 20, 2), (100 << 20, 3), (1 << 50, 6)])
-    func `tables go to the first level that has room for them`(size: Int, level: Int) {
+    func `tables go to the first level that has space for them`(size: Int, level: Int) {
         let table = NewTable(number: 1, size: size, smallest: [], largest: [])
         #expect(Manifest(logNumber: 2, nextFileNumber: 3, lastSequence: 0, tables: [table]).level == level)
     }

@@ -11,7 +11,8 @@ import Testing
         try socket.advance(by: .seconds(9))
         #expect(socket.isOpen)
         try socket.advance(by: .seconds(600))
-        #expect(!socket.isOpen && socket.connection.isClosed)
+        #expect(!socket.isOpen)
+        #expect(socket.connection.isClosed)
         #expect(socket.messenger.registry.withLockedValue { $0.accepting.isEmpty })
         #expect(socket.served.state.withLockedValue { $0.resets }.isEmpty)
     }
@@ -21,7 +22,8 @@ import Testing
         let socket = try EmbeddedSocket(peer: .mon, isV1: isV1)
         try socket.open()
         for seq: UInt64 in [1, 2, 2] { try socket.receive(socket.message(seq)) }
-        #expect(socket.tids == [1, 2] && socket.pair.clientEvents.acknowledgements == [])
+        #expect(socket.tids == [1, 2])
+        #expect(socket.pair.clientEvents.acknowledgements == [])
         try socket.advance(by: .milliseconds(50))
         try socket.receive(socket.message(3))
         try socket.advance(by: .seconds(1))
@@ -101,7 +103,8 @@ import Testing
         let socket = try EmbeddedSocket(peer: .client)
         socket.messenger.refuseNewPeers()
         try socket.startPeer()
-        #expect(!socket.isOpen && !socket.pair.client.isReady)
+        #expect(!socket.isOpen)
+        #expect(!socket.pair.client.isReady)
     }
 
     @Test func `large maps are sent one after another, and each once`() throws {
@@ -116,6 +119,7 @@ import Testing
         #expect(socket.pair.messagesToClient.isEmpty)
         try socket.advance(by: .seconds(1))
         #expect(socket.pair.messagesToClient.map(\.header.tid) == [1, 2])
-        #expect(socket.messenger.mapSends.sentCount == 2 && socket.messenger.waitingBytes == 0)
+        #expect(socket.messenger.mapSends.sentCount == 2)
+        #expect(socket.messenger.waitingBytes == 0)
     }
 }

@@ -119,7 +119,7 @@ import Testing
         await cluster.shutdown()
     }
 
-    @Test func `a monitor that does not acknowledge keepalives in time is left`() async throws {
+    @Test func `a client reconnects when its ping timeout expires`() async throws {
         let cluster = try await Cluster(1)
         let client = cluster.client { ($0.pingInterval, $0.pingTimeout) = (.milliseconds(10), .zero) }
         try await client.connect()

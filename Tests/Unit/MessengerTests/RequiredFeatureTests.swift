@@ -5,7 +5,7 @@ import Testing
 
 @testable import Messenger
 
-struct RequiredFeatureTests {
+@Suite(.ownThreads) struct RequiredFeatureTests {
     @Test(arguments: [false, true])
     func `clients that lack required features are admitted only when the requirement is lifted`(isV1: Bool)
         async throws

@@ -251,7 +251,8 @@ import Testing
     @Test func `nothing is sent before a session is open, and several messages cause one flush`() {
         let connection = socket(1, policy: .losslessPeerReuse()).connection
         connection.send(ping(1))
-        #expect(state(of: connection).phase == .handshaking && connection.takeBatch(over: 1) == nil)
+        #expect(state(of: connection).phase == .handshaking)
+        #expect(connection.takeBatch(over: 1) == nil)
         #expect(connection.becameReady(wire, acknowledged: nil, over: 1))
         func isFlushDue() -> Bool { connection.state.withLockedValue { "\($0.work())" } != "none" }
         #expect(!isFlushDue())

@@ -10,7 +10,9 @@ import Testing
 @Suite struct WireContentTests {
     private func pair(isV1: Bool, mode: ConnectionMode = .crc) -> WirePair {
         var pair = WirePair(isV1: isV1, keys: TestKeys(modes: [mode]))
-        (pair.opening.clientCookie, pair.opening.connectSeq, pair.opening.inSeq) = (11, 12, 13)
+        pair.opening.clientCookie = 11
+        pair.opening.connectSeq = 12
+        pair.opening.inSeq = 13
         pair.start()
         return pair
     }
@@ -138,13 +140,14 @@ import Testing
                 "the handshake exceeds") == true)
     }
 
-    @Test func `a monitor of msgr v1 that accepts without proving its key is not believed`() throws {
+    @Test func `a monitor of msgr v1 that accepts without authenticating is rejected`() throws {
         let keys = TestKeys()
         var pair = WirePair(isV1: true, keys: keys, clientType: .mon, authClient: keys.monitor("a"))
         pair.start()
         var bytes = pair.server.output
         var reply = V1ConnectReply()
-        (reply.tag, reply.features) = (V1Tag.ready.rawValue, .own)
+        reply.tag = V1Tag.ready.rawValue
+        reply.features = .own
         reply.write(to: &bytes)
         let error = #expect(throws: WireError.self) { try pair.giveClient(bytes) }
         #expect(error?.description == "cannot verify the peer's authorizer reply")

@@ -36,6 +36,7 @@ import Testing
         var lines = OwnLogLines()
         lines.append((0...10_000).map { LogEntry(sequence: $0) })
         let kept = lines.takeUnsent()
-        #expect(kept.count == 10_000 && kept.first?.sequence == 1)
+        #expect(kept.count == 10_000)
+        #expect(kept.first?.sequence == 1)
     }
 }

@@ -15,6 +15,7 @@ import Testing
 
     init() throws { cluster = try OSDCluster(osds: 0, release: .tentacle) }
 
+    /// ceph-mon's `auth rotate` reads only the committed keys, and would bring the removed key back.
     @Test(arguments: ["auth rotate", "auth get-or-create-pending", "auth add"])
     func `a command on a key sees the removal that is not committed yet`(_ command: String) throws {
         try monitor.run("auth add", ["entity": "client.x"])

@@ -27,18 +27,21 @@ import Testing
     @Test func `a standby that becomes active is no standby any more, and keeps its metadata`() throws {
         try monitor.run("mgr set", ["var": "down", "val": "true"])
         try beacon(1)
-        #expect(map.activeGID == 0 && map.standbys.keys == [1])
+        #expect(map.activeGID == 0)
+        #expect(map.standbys.keys == [1])
         try monitor.run("mgr set", ["var": "down", "val": "false"])
         for gid: UInt64 in [1, 2] { try beacon(gid) }
         try cluster.environment.advance(by: .seconds(6))
-        #expect(map.activeGID == 1 && map.standbys.keys == [2])
+        #expect(map.activeGID == 1)
+        #expect(map.standbys.keys == [2])
         let metadata = try monitor.output("mgr metadata", ["format": "json"])
         #expect(metadata == #"[{"name":"m1","hostname":"h1"},{"name":"m2","hostname":"h2"}]"#)
     }
 
     @Test func `a module that cannot run is enabled only by force`() throws {
         var module = ModuleInfo(name: "broken")
-        (module.canRun, module.errorText) = (false, "no library")
+        module.canRun = false
+        module.errorText = "no library"
         try beacon(1, modules: [module])
         #expect(
             try monitor.refusal("mgr module enable", ["module": "broken"])?.contains("no library") == true)

@@ -27,16 +27,20 @@ import Testing
         _ changes: [(String, NVMeofSubsystemChanges.Kind)] = []
     ) throws -> Int {
         var listener = NVMeofSubsystem.Listener()
-        (listener.family, listener.address, listener.port) = ("ipv4", "10.0.0.1", "4420")
+        listener.family = "ipv4"
+        listener.address = "10.0.0.1"
+        listener.port = "4420"
         let subsystems = changes.map { name, _ in
             var subsystem = NVMeofSubsystem()
-            (subsystem.name, subsystem.listeners) = (name, [listener])
+            subsystem.name = name
+            subsystem.listeners = [listener]
             return subsystem
         }
         var beacon = MNVMeofGwBeacon(
             gateway: "a", group: key, subsystems: subsystems, availability: availability,
             osdEpoch: cluster.map.epoch, mapEpoch: 0)
-        (beacon.isDifferential, beacon.sequence) = (true, sequence)
+        beacon.isDifferential = true
+        beacon.sequence = sequence
         beacon.changes = NVMeofSubsystemChanges(changes.map(\.1))
         return try cluster.tell(beacon, from: session).count
     }
@@ -47,7 +51,7 @@ import Testing
         try beat(1, .available, [("x", .added), ("y", .added)])
     }
 
-    @Test func `an unknown gateway is answered only while it starts`() throws {
+    @Test func `an unknown gateway gets a reply only while it starts`() throws {
         #expect(try [beat(0, .created), beat(1)] == [1, 0])
     }
 

@@ -221,8 +221,11 @@ import Testing
         }
         #expect(try group.change { try $0.create(name) })
         let gateway = try #require(group.gateways[name])
-        #expect(gateway.availability == .created && gateway.hasStarted && gateway.groupID == 0)
-        #expect(group.gateways.count == 2 && group.timers.keys.allSatisfy(group.gateways.contains))
+        #expect(gateway.availability == .created)
+        #expect(gateway.hasStarted)
+        #expect(gateway.groupID == 0)
+        #expect(group.gateways.count == 2)
+        #expect(group.timers.keys.allSatisfy(group.gateways.contains))
     }
 
     @Test(arguments: [("a", "b b"), ("b", "- -")])
@@ -232,7 +235,8 @@ import Testing
         group.change { $0.gatewayWentDown("a") }
         for name in ["b", "a"] { group.serve(name) }
         group.change { lost == "a" ? $0.gatewayWentDown("a") : $0.gatewayHasNothing("b") }
-        #expect(group.places == places && group.gateways["a"]?.states[0] == .standby)
+        #expect(group.places == places)
+        #expect(group.gateways["a"]?.states[0] == .standby)
     }
 
     @Test func `a location that returns in part gets all of its groups back`() throws {
@@ -249,6 +253,7 @@ import Testing
             group.settle()
             for name in ["a", "c"] { group.serve(name) }
         }
-        #expect(group.places == "a a c" && group.disasters.isEmpty)
+        #expect(group.places == "a a c")
+        #expect(group.disasters.isEmpty)
     }
 }

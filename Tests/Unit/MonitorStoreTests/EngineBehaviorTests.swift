@@ -79,7 +79,8 @@ import Testing
         for text in [" block_size=16384", "no_block_cache=true", "filter_policy=nullptr"] {
             #expect(changed.contains(text) && !usual.contains(text), "\(text)")
         }
-        #expect(usual.contains("CompactOnDeletion") && !changed.contains("CompactOnDeletion"))
+        #expect(usual.contains("CompactOnDeletion"))
+        #expect(!changed.contains("CompactOnDeletion"))
     }
 
     @Test(arguments: ["0", "10"]) func `LevelDB's tables have Bloom filters only if asked`(bits: String)
@@ -98,7 +99,8 @@ import Testing
         #expect(throws: StoreError.self) { try builder.put("q\0late", []) }
         #expect(throws: StoreError.self) { try builder.finish() }
         let snapshot = try SnapshotStore(path: path).snapshot
-        #expect(snapshot.lastSequence == 30 && snapshot.lastLoggedSequence == nil)
+        #expect(snapshot.lastSequence == 30)
+        #expect(snapshot.lastLoggedSequence == nil)
         #expect(snapshot.levels[0].isEmpty)
     }
 
@@ -130,13 +132,15 @@ import Testing
     }
 
     @Test func `joined transactions keep all operations and add their counts`() {
-        var (first, second) = (StoreTransaction(), StoreTransaction())
+        var first = StoreTransaction()
+        var second = StoreTransaction()
         first.erase("p", "a")
         second.erase("p", "b")
         let bytes = first.byteCount
         first.append(second)
         #expect(first.operations == [.erase(StoreKey("p", "a")), .erase(StoreKey("p", "b"))])
-        #expect(first.keyCount == 2 && first.byteCount == 2 * bytes)
+        #expect(first.keyCount == 2)
+        #expect(first.byteCount == 2 * bytes)
     }
 
     @Test func `only an engine's own names count as its files`() {

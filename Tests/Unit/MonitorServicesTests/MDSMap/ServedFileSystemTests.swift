@@ -18,7 +18,8 @@ import Testing
 
     init() throws {
         cluster = try FileSystemCluster()
-        (active, standby) = (try cluster.server(11), try cluster.server(12))
+        active = try cluster.server(11)
+        standby = try cluster.server(12)
         try cluster.beacon(active, .boot)
         try monitor.run("fs new", ["fs_name": "a", "metadata": "m", "data": "d"])
         try cluster.beacon(active, .active)
@@ -69,7 +70,7 @@ import Testing
         #expect(cluster.map.filesystems[1]?.mdsMap.up[0] == 12)
     }
 
-    @Test func `a beacon that is old, a repeated boot or of another cluster is not answered`() throws {
+    @Test func `a beacon that is old, a repeated boot or of another cluster gets no reply`() throws {
         let version = UInt64(try #require(cluster.map.effectiveEpoch(of: 11)))
         let beacons: [(CephUUID, MDSState, UInt64)] = [
             (.zero, .active, 9), (monitor.monmap.fsid, .active, 1), (monitor.monmap.fsid, .boot, 9),
@@ -97,6 +98,7 @@ import Testing
         try cluster.beacon(active, .active, fs: "a", after: .seconds(6))
         try #require(cluster.map.info(ofGID: 12)?.state == .standbyReplay)
         try cluster.beacon(try cluster.server(13), .boot, fs: "a", after: .seconds(6))
-        #expect(cluster.map.info(ofGID: 12) == nil && cluster.map.filesystems[1]?.mdsMap.up[0] == 11)
+        #expect(cluster.map.info(ofGID: 12) == nil)
+        #expect(cluster.map.filesystems[1]?.mdsMap.up[0] == 11)
     }
 }

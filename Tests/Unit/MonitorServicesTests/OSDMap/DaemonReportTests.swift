@@ -38,7 +38,8 @@ import Testing
         try markDown(0)
         try cluster.environment.advance(by: .seconds(away))
         try boot(0) { $0.bootEpoch = 2 }
-        #expect(map.isUp(0) && map.osdXInfos[0].laggyInterval == interval)
+        #expect(map.isUp(0))
+        #expect(map.osdXInfos[0].laggyInterval == interval)
         #expect(abs(map.osdXInfos[0].laggyProbability - 0.3) < 0.001)
         try markDown(0)
         try boot(0) { $0.bootEpoch = 2 }
@@ -58,7 +59,9 @@ import Testing
         if isHeld { try monitor.run("osd set", ["key": "noin"]) }
         try monitor.run("osd setmaxosd", ["newmax": 4])
         try boot(3) { _ in }
-        #expect(map.isUp(3) && map.isIn(3) != isHeld && map.osdUUIDs[3] == OSDCluster.uuid(3))
+        #expect(map.isUp(3))
+        #expect(map.isIn(3) != isHeld)
+        #expect(map.osdUUIDs[3] == OSDCluster.uuid(3))
     }
 
     @Test func `a failure report counts only in its own cluster and without nodown`() throws {
@@ -102,11 +105,14 @@ import Testing
             return map.epoch - epoch
         }
         #expect(try request([]) == 0)
-        #expect(try request(others) == 1 && map.pgTemp[pg] == others)
+        #expect(try request(others) == 1)
+        #expect(map.pgTemp[pg] == others)
         #expect(try request(others) == 0)
         try monitor.editOSDMap { $0.draft.setPrimaryTemp(of: pg, to: others[1]) }
-        #expect(try request(others) == 1 && map.primaryTemp.isEmpty)
-        #expect(try request([]) == 1 && map.pgTemp.isEmpty)
+        #expect(try request(others) == 1)
+        #expect(map.primaryTemp.isEmpty)
+        #expect(try request([]) == 1)
+        #expect(map.pgTemp.isEmpty)
     }
 
     @Test func `NUMA lists are shown as numbers`() throws {
@@ -146,7 +152,8 @@ import Testing
         try restart(0, at: "16.2.15")
         #expect(try !isReported(after: 6))
         try restart(0, at: "15.2.1")
-        #expect(try !isReported(after: 6) && isReported(after: 45))
+        #expect(try !isReported(after: 6))
+        #expect(try isReported(after: 45))
         try monitor.run("config set", ["who": "mon", "name": "mon_warn_on_older_version", "value": "false"])
         #expect(try !isReported(after: 6))
     }

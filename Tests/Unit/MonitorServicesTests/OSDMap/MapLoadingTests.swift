@@ -34,7 +34,8 @@ import Testing
             $0.put("osdmap", "first_committed", version: 3)
             for key in ["full_latest", "full_\(newest)", "1", "2"] { $0.erase("osdmap", key) }
         }
-        #expect(map.epoch == cluster.map.epoch && map.flags == cluster.map.flags)
+        #expect(map.epoch == cluster.map.epoch)
+        #expect(map.flags == cluster.map.flags)
     }
 
     @Test func `an incremental map with a wrong checksum stops the start`() throws {

@@ -174,7 +174,7 @@ import Testing
         try refuses("osd set-require-min-compat-client", ["version": "luminous"], "1 connected client(s)")
     }
 
-    @Test func `many identical and different dumps at once are all answered`() throws {
+    @Test func `many identical and different dumps at once all get a reply`() throws {
         var answers: [Int32] = []
         monitor.turn {
             for epoch: Int64 in [1, 1, 2, 2] {

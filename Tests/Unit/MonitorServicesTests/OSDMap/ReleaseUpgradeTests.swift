@@ -25,7 +25,8 @@ import Testing
         try monitor.run("osd blocklist", ["blocklistop": "add", "addr": "v1:10.0.0.1:0/5"])
         #expect(!cluster.map.blocklist.contains(address.with(kind: .any)))
         try monitor.run("osd require-osd-release", ["release": "nautilus"])
-        #expect(cluster.map.blocklist.count == 1 && cluster.map.blocklist.contains(address.with(kind: .any)))
+        #expect(cluster.map.blocklist.count == 1)
+        #expect(cluster.map.blocklist.contains(address.with(kind: .any)))
     }
 
     @Test func `requiring Octopus replaces the cache modes and snapshot records that it no longer has`()

@@ -33,9 +33,11 @@ import Testing
 
     @Test func `a removed pool snapshot is queued for trimming`() throws {
         #expect(try result(.createSnap, name: "s") == 0)
-        #expect(try result(.deleteUnmanagedSnap, snap: 1) == -22 && !isQueued(1))
+        #expect(try result(.deleteUnmanagedSnap, snap: 1) == -22)
+        #expect(!isQueued(1))
         #expect(try result(.deleteSnap, name: "s") == 0)
-        #expect(try monitor.pool("p").snaps.isEmpty && isQueued(1))
+        #expect(try monitor.pool("p").snaps.isEmpty)
+        #expect(isQueued(1))
         #expect(try monitor.pool("p").snapEpoch == cluster.map.epoch)
     }
 
@@ -44,7 +46,8 @@ import Testing
         #expect(try result(.createUnmanagedSnap) == 0)
         let snap = try monitor.pool("p").snapSeq
         #expect(try result(.deleteUnmanagedSnap, snap: snap + 1) == -2)
-        #expect(try result(.deleteUnmanagedSnap, snap: snap) == 0 && isQueued(snap))
+        #expect(try result(.deleteUnmanagedSnap, snap: snap) == 0)
+        #expect(isQueued(snap))
     }
 
     @Test func `a pool with self-managed snapshots has no pool snapshots`() throws {
@@ -66,26 +69,32 @@ import Testing
     }
 
     @Test func `an operation for another cluster is refused`() throws {
-        #expect(try result(.createSnap, name: "s", fsid: .zero) == -22 && monitor.pool("p").snaps.isEmpty)
+        #expect(try result(.createSnap, name: "s", fsid: .zero) == -22)
+        #expect(try monitor.pool("p").snaps.isEmpty)
     }
 
     @Test func `an MDS's removal is acknowledged each time and queued once`() throws {
-        let server = Session(connection: ConnectionID(99), name: EntityName(.mds, 0), features: .all)
-        server.isAuthenticated = true
-        server.caps = try MonCap("allow r")
-        monitor.sessionOpened(server)
+        let mds = Session(connection: ConnectionID(99), name: EntityName(.mds, 0), features: .all)
+        mds.isAuthenticated = true
+        mds.caps = try MonCap("allow r")
+        monitor.sessionOpened(mds)
         func remove(_ snaps: [UInt64]) throws -> Bool {
-            try cluster.tell(MRemoveSnaps(snaps: [1: snaps, 9: [1]]), from: server).contains {
+            try cluster.tell(MRemoveSnaps(snaps: [1: snaps, 9: [1]]), from: mds).contains {
                 $0 is MRemoveSnaps
             }
         }
-        #expect(try !remove([4]) && !isQueued(4))
-        server.caps = .allowAll
-        #expect(try remove([4]) && isQueued(4))
-        #expect(try monitor.pool("p").snapSeq == 4 && monitor.pool("p").removedSnaps.isEmpty)
+        #expect(try !remove([4]))
+        #expect(!isQueued(4))
+        mds.caps = .allowAll
+        #expect(try remove([4]))
+        #expect(isQueued(4))
+        #expect(try monitor.pool("p").snapSeq == 4)
+        #expect(try monitor.pool("p").removedSnaps.isEmpty)
         let epoch = cluster.map.epoch
-        #expect(try remove([4]) && cluster.map.epoch == epoch)
-        #expect(try remove([2, 4]) && isQueued(2))
+        #expect(try remove([4]))
+        #expect(cluster.map.epoch == epoch)
+        #expect(try remove([2, 4]))
+        #expect(isQueued(2))
         #expect(cluster.map.newRemovedSnaps[1]?.contains(4) == false)
     }
 }

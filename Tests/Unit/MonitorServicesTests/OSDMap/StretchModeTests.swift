@@ -52,7 +52,8 @@ import Testing
         #expect(try enable().contains("too many monitor buckets"))
         try monitor.run("mon set election_strategy", ["strategy": "classic"])
         #expect(try enable().contains("connectivity strategy"))
-        #expect(!monitor.monmap.stretchModeEnabled && !cluster.map.stretchModeEnabled)
+        #expect(!monitor.monmap.stretchModeEnabled)
+        #expect(!cluster.map.stretchModeEnabled)
     }
 
     @Test func `the OSDs must be at two sites, in pools of the default size`() throws {
@@ -67,7 +68,8 @@ import Testing
     @Test func `stretch mode keeps its tiebreaker, its strategy and its pool size`() throws {
         #expect(try enable() == "")
         #expect(try enable() == "stretch mode is already engaged")
-        #expect(monitor.monmap.tiebreakerMonitor == "c" && monitor.monmap.disallowedLeaders == ["c"])
+        #expect(monitor.monmap.tiebreakerMonitor == "c")
+        #expect(monitor.monmap.disallowedLeaders == ["c"])
         #expect(try monitor.refusal("mon rm", ["name": "c"])?.contains("tiebreaker") == true)
         #expect(
             try monitor.refusal("mon add", ["name": "d", "addr": "127.0.0.4"])?.contains(
@@ -92,7 +94,8 @@ import Testing
         #expect(try choose("d").contains("matches mons a"))
         try place("d", at: "north")
         #expect(try choose("d") == "")
-        #expect(monitor.monmap.tiebreakerMonitor == "d" && monitor.monmap.disallowedLeaders.contains("d"))
+        #expect(monitor.monmap.tiebreakerMonitor == "d")
+        #expect(monitor.monmap.disallowedLeaders.contains("d"))
     }
 
     @Test func `leaving stretch mode needs a replicated rule, and gives the pools their default size`() throws
@@ -102,9 +105,11 @@ import Testing
                 "mon disable_stretch_mode", ["crush_rule": rule, "yes_i_really_mean_it": true])
         }
         try monitor.run("osd crush rule create-erasure", ["name": "e"])
-        #expect(try enable() == "" && monitor.pool("p").size == 4)
+        #expect(try enable() == "")
+        #expect(try monitor.pool("p").size == 4)
         #expect(try disable("e") == "crush rule e type does not match pool type")
-        #expect(try disable("replicated_rule") == nil && monitor.pool("p").size == 2)
+        #expect(try disable("replicated_rule") == nil)
+        #expect(try monitor.pool("p").size == 2)
         #expect(try disable("wide") == "stretch mode is already disabled")
     }
 
@@ -115,8 +120,10 @@ import Testing
         try #require(cluster.map.degradedStretchMode == 1)
         try monitor.run("osd pool create", ["pool": "q", "pg_num": 1, "rule": "wide"])
         let pool = try monitor.pool("q")
-        #expect(pool.peeringCrushBucketCount == 1 && pool.peeringCrushBucketTarget == 1)
-        #expect(pool.size == 2 && pool.minSize == 1)
+        #expect(pool.peeringCrushBucketCount == 1)
+        #expect(pool.peeringCrushBucketTarget == 1)
+        #expect(pool.size == 2)
+        #expect(pool.minSize == 1)
         #expect(
             try monitor.ask("osd force_recovery_stretch_mode", ["yes_i_really_mean_it": true]).code == -16)
     }

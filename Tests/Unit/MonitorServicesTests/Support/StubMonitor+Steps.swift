@@ -70,7 +70,9 @@ extension BootedOSDs<StubMonitor> {
 
     /// Sends a manager's report on one pool, and waits for the next tick.
     func report(pool: Int32, _ fill: (inout ObjectStatSum) -> Void) throws {
-        var (digest, stat, report) = (PGMapDigest(), PoolStat(), MMonMgrReport())
+        var digest = PGMapDigest()
+        var stat = PoolStat()
+        var report = MMonMgrReport()
         fill(&stat.stats.sum)
         digest.poolSum[pool] = stat
         report.data = CephEncoder.encode(digest)
