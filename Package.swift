@@ -17,11 +17,14 @@ let argumentParser: Target.Dependency = .product(
 // objects call each other, always has them.
 let uncheckedExclusivity: [SwiftSetting] = [
     .unsafeFlags(
-        ["-enforce-exclusivity=unchecked"], .when(configuration: .release, traits: ["UncheckedExclusivity"]))
+        ["-enforce-exclusivity=unchecked"],
+        .when(configuration: .release, traits: ["UncheckedExclusivity", "Optimized"]))
 ]
 // Unoptimized, the encoder and the simulator take a fifth of the unit tests' CPU time.
 let optimizedInDebug: [SwiftSetting] = [
-    .unsafeFlags(["-O", "-assert-config", "Debug"], .when(configuration: .debug, traits: ["OptimizedTests"]))
+    .unsafeFlags(
+        ["-O", "-assert-config", "Debug"],
+        .when(configuration: .debug, traits: ["OptimizedTests", "Optimized"]))
 ]
 let faultInjection: [SwiftSetting] = [
     .define("FAULT_INJECTION", .when(configuration: .debug)),
@@ -48,7 +51,10 @@ let package = Package(
             name: "OptimizedTests",
             description: "Debug builds optimize the encoder and the simulator, and keep their assertions."),
         .trait(name: "FaultInjection", description: "Release builds have the bugs that monsim can inject."),
-        .default(enabledTraits: ["UncheckedExclusivity", "OptimizedTests"]),
+        // Keep the default at one trait. SwiftPM passes several to the compiler in random order, and each change of order
+        // recompiles the whole package.
+        .trait(name: "Optimized", description: "Has the effects of UncheckedExclusivity and OptimizedTests."),
+        .default(enabledTraits: ["Optimized"]),
     ],
     dependencies: [
         .package(url: "https://github.com/apple/swift-nio", from: "2.101.2"),
