@@ -18,26 +18,21 @@ package struct FileSystemDaemons<Host: SteppedMonitor> {
         (monitor, environment) = try Host.newCluster(
             options: MonitorOptions(settings), release: release)
         for name in ["m", "d", "d2"] { try newPool(name) }
-        try set("osd erasure-code-profile set", ["name": "k2", "profile": .strings(["k=2", "m=1"])])
+        try monitor.run("osd erasure-code-profile set", ["name": "k2", "profile": .strings(["k=2", "m=1"])])
         for name in ["ec", "ecow"] {
             try newPool(name, ["pool_type": "erasure", "erasure_code_profile": "k2"])
         }
-        try set("osd pool set", ["pool": "ecow", "var": "allow_ec_overwrites", "val": "true"])
+        try monitor.run("osd pool set", ["pool": "ecow", "var": "allow_ec_overwrites", "val": "true"])
         for name in ["r", "app", "snap", "base", "tier", "bulk"] { try newPool(name) }
-        try set("osd pool application enable", ["pool": "app", "app": "rbd"])
-        try set("osd pool mksnap", ["pool": "snap", "snap": "s"])
-        try set("osd tier add", ["pool": "base", "tierpool": "tier"])
-        try set("osd pool set", ["pool": "bulk", "var": "bulk", "val": "true"])
+        try monitor.run("osd pool application enable", ["pool": "app", "app": "rbd"])
+        try monitor.run("osd pool mksnap", ["pool": "snap", "snap": "s"])
+        try monitor.run("osd tier add", ["pool": "base", "tierpool": "tier"])
+        try monitor.run("osd pool set", ["pool": "bulk", "var": "bulk", "val": "true"])
     }
 
     private func newPool(_ name: String, _ arguments: [String: CommandValue] = [:]) throws {
         let both = arguments.merging(["pool": .string(name), "pg_num": .int(8)]) { $1 }
-        try set("osd pool create", both)
-    }
-
-    private func set(_ prefix: String, _ arguments: [String: CommandValue]) throws {
-        let reply = try ask(prefix, arguments)
-        try #require(reply.code == 0, "\(prefix) \(arguments): \(reply.status)")
+        try monitor.run("osd pool create", both)
     }
 
     @discardableResult

@@ -5,6 +5,7 @@ import CephMessages
 import Consensus
 import MonitorServices
 import NIOCore
+import Testing
 
 /// A monitor, or a stand-in for one, whose services run in a ``SteppedEnvironment``.
 package protocol SteppedMonitor: MonitorSettings {
@@ -47,6 +48,17 @@ extension SteppedMonitor {
         -> CommandReply
     {
         try ask(CommandArguments(prefix: prefix, arguments), input: input)
+    }
+
+    /// Runs a command that has to succeed, and returns its status.
+    @discardableResult
+    package func run(
+        _ prefix: String, _ arguments: [String: CommandValue] = [:],
+        sourceLocation: SourceLocation = #_sourceLocation
+    ) throws -> String {
+        let reply = try ask(prefix, arguments)
+        try #require(reply.code == 0, "\(prefix): \(reply.status)", sourceLocation: sourceLocation)
+        return reply.status
     }
 
     /// Runs a command given as JSON, as clients send it.

@@ -23,9 +23,9 @@ import Testing
         #expect(messages.last?.sharing == network[0].encodedCommandDescriptions)
         let own = leader.quorumState.terms
         let learned = peon.quorumState.terms
-        #expect(
-            own.features == learned.features && own.monFeatures == learned.monFeatures
-                && own.release == learned.release)
+        #expect(own.features == learned.features)
+        #expect(own.monFeatures == learned.monFeatures)
+        #expect(own.release == learned.release)
     }
 
     @Test func `a vote offers only what its monitor's release limit allows`() throws {

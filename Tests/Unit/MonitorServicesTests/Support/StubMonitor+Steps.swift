@@ -10,17 +10,6 @@ import Testing
 @testable import MonitorServices
 
 extension StubMonitor {
-    /// Runs a command that has to succeed, and returns its status.
-    @discardableResult
-    func run(
-        _ prefix: String, _ arguments: [String: CommandValue] = [:],
-        sourceLocation: SourceLocation = #_sourceLocation
-    ) throws -> String {
-        let reply = try ask(prefix, arguments)
-        try #require(reply.code == 0, "\(prefix): \(reply.status)", sourceLocation: sourceLocation)
-        return reply.status
-    }
-
     /// The status of a command that fails, or nil if it succeeds.
     func refusal(_ prefix: String, _ arguments: [String: CommandValue] = [:]) throws -> String? {
         let reply = try ask(prefix, arguments)
