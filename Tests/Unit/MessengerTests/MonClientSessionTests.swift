@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import Foundation
 import NIOConcurrencyHelpers
 import NIOCore
 import NIOPosix
@@ -169,6 +170,28 @@ import Testing
         client.received(MessageEnvelope(MMonMap(monMap: ByteBuffer(string: "x"))), on: session)
         #expect(session.isClosed)
         #expect(lines.withLockedValue { $0 }.contains { $0.hasPrefix("cannot decode the monmap") })
+        await client.shutdown()
+        await cluster.shutdown()
+    }
+
+    @Test func `a command that is issued as the session opens follows those that have waited`() async throws {
+        let cluster = try await Cluster(1)
+        let (opening, issued) = (DispatchSemaphore(value: 0), DispatchSemaphore(value: 0))
+        let client = cluster.client {
+            $0.huntInterval = .seconds(60)
+            $0.onSession = {
+                opening.signal()
+                _ = issued.wait(timeout: .now() + 60)
+            }
+        }
+        Thread.detachNewThread {
+            _ = opening.wait(timeout: .now() + 60)
+            client.command("second") { _ in }
+            issued.signal()
+        }
+        _ = try await client.command("first")
+        _ = try await client.command("third")
+        #expect(cluster.scripts[0].state.withLockedValue { $0.commands } == ["first", "second", "third"])
         await client.shutdown()
         await cluster.shutdown()
     }
