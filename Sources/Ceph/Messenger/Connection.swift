@@ -94,6 +94,12 @@ package final class Connection: Sendable {
         }
     }
 
+    /// Writes the queued messages before it returns, if called on the socket's event loop. ``send(_:)`` alone writes them after
+    /// the current task, together with later ones.
+    package func flush() {
+        state.withLockedValue { $0.transport }?.run { if !$0.isProcessing { $0.flush() } }
+    }
+
     /// Sends a keepalive to the peer.
     package func sendKeepalive() { act { $0.requestKeepalive() } }
 

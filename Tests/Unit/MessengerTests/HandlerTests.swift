@@ -30,6 +30,21 @@ import Testing
         #expect(socket.pair.clientEvents.acknowledgements == [2, 3])
     }
 
+    @Test func `a flush writes the queued messages at once, and the loop does not repeat them`() throws {
+        let socket = try EmbeddedSocket(peer: .mon)
+        try socket.open()
+        let handler = try socket.handler()
+        let before = handler.writtenBytes
+        socket.connection.send(ping(1))
+        socket.connection.send(ping(2))
+        #expect(handler.writtenBytes == before)
+        socket.connection.flush()
+        #expect(handler.writtenBytes > before)
+        socket.connection.send(ping(3))
+        try socket.exchange()
+        #expect(socket.pair.clientEvents.messages.map(\.header.tid) == [1, 2, 3])
+    }
+
     @Test func `a reply carries the acknowledgement, and a keepalive does not`() throws {
         let socket = try EmbeddedSocket(peer: .mon)
         try socket.open()

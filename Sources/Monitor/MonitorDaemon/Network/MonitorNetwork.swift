@@ -46,7 +46,10 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     // MARK: MessageTransport
 
     func send(_ message: MessageEnvelope, toMonitor addresses: EntityAddressVector) {
-        messenger?.connect(to: addresses, type: .mon).send(message)
+        guard let connection = messenger?.connect(to: addresses, type: .mon) else { return }
+        connection.send(message)
+        // The peons apply a commit and reply to their clients while the leader does the same, not afterwards.
+        if message.body.as(MMonPaxos.self)?.op == .commit { connection.flush() }
     }
 
     func send(_ message: MessageEnvelope, on connection: ConnectionID) {
