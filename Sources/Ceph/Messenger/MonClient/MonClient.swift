@@ -136,7 +136,6 @@ package final class MonClient: Sendable {
             return .send(connection, Self.message(pending, tid: state.lastTID, fsid: state.fsid))
         }
         switch next {
-        case .send(let connection, let message) where loop.inEventLoop: connection.send(message)
         // The loop may still be sending the commands that have waited for this session.
         case .send(let connection, let message): loop.execute { connection.send(message) }
         case .hunt: hunt()
