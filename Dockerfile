@@ -1,5 +1,5 @@
 # An image with swift-ceph-mon, monstore-tool, monctl and monbench:
-#   docker build --tag swift-ceph-mon .
+#   docker build --build-arg SOURCE_COMMIT=$(tools/lib/commit) --tag swift-ceph-mon .
 #   docker run --detach --name mon --volume mon:/var/lib/ceph swift-ceph-mon
 #   docker exec mon monctl status
 #   docker run --rm --volume /var/lib/ceph/mon/ceph-a:/store:ro swift-ceph-mon monstore-tool summary /store
@@ -17,6 +17,8 @@ COPY Package.swift LICENSE NOTICE ./
 COPY Sources Sources
 COPY Tests Tests
 COPY tools tools
+# The context has no history, and a label cannot come from a build step.
+ARG SOURCE_COMMIT=unknown
 RUN tools/release --untested
 COPY . .
 RUN tools/package
@@ -37,6 +39,8 @@ COPY --from=build /src/LICENSE /src/NOTICE /src/.build-release/files/THIRD-PARTY
 COPY deploy/container/entrypoint deploy/container/healthcheck /usr/bin/
 # The tools take a mounted ceph.conf, or else the one that the entrypoint writes.
 ENV CEPH_CONF=/etc/ceph/ceph.conf,/var/lib/ceph/ceph.conf
+ARG SOURCE_COMMIT=unknown
+LABEL org.opencontainers.image.version=0.10.0 org.opencontainers.image.revision=$SOURCE_COMMIT
 USER ceph
 VOLUME /var/lib/ceph
 EXPOSE 3300 6789 9293

@@ -89,6 +89,8 @@ let package = Package(
         .target(name: "CCRC32C", path: "Sources/System/C/CCRC32C"),
         .target(name: "CCrashReport", path: "Sources/System/C/CCrashReport"),
         .target(name: "SeededRandom", path: "Sources/System/SeededRandom", swiftSettings: optimizedInDebug),
+        .plugin(name: "CommitPlugin", capability: .buildTool(), path: "tools/lib/commit-plugin"),
+        .target(name: "BuildIdentity", path: "Sources/System/BuildIdentity", plugins: ["CommitPlugin"]),
         .target(name: "ByteText", path: "Sources/System/ByteText"),
         .target(
             name: "SystemSupport", dependencies: ["ByteText", "CLinux", system],
@@ -229,7 +231,8 @@ let package = Package(
         .target(
             name: "MonitorDaemon",
             dependencies: [
-                "ByteText", "CCompression", "CCrashReport", "CephAuth", "CephCluster", "CephCommands",
+                "BuildIdentity", "ByteText", "CCompression", "CCrashReport", "CephAuth", "CephCluster",
+                "CephCommands",
                 "CephCommon", "CephEncoding", "CephMessages", "CephPlacement", "Consensus", "DatabaseReader",
                 "LevelDBWriter", "Messenger", "Monitor", "MonitorServices", "MonitorStore", "StatusPage",
                 "SystemSupport", "WebPort", deque, heap, nio, nioConcurrency, nioPosix, system,
@@ -240,7 +243,8 @@ let package = Package(
         .executableTarget(
             name: "monbench",
             dependencies: [
-                "CTCMalloc", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
+                "BuildIdentity", "CTCMalloc", "CephCluster", "CephCommands", "CephCommon", "CephEncoding",
+                "CephMessages",
                 "CephPlacement", "Consensus", "DatabaseReader", "Messenger", "Monitor", "MonitorDaemon",
                 "MonitorServices", "MonitorStore", "SeededRandom", "SystemSupport", argumentParser, histogram,
                 nio, nioConcurrency, nioPosix,
@@ -249,7 +253,8 @@ let package = Package(
         .executableTarget(
             name: "monctl",
             dependencies: [
-                "ByteText", "CLinux", "CephCluster", "CephCommands", "CephCommon", "CephEncoding",
+                "BuildIdentity", "ByteText", "CLinux", "CephCluster", "CephCommands", "CephCommon",
+                "CephEncoding",
                 "CephMessages", "ClusterArchive", "ClusterClient", "ClusterPlan", "ClusterReaders",
                 "ClusterWatch", "Consensus", "Messenger", "Monitor", "MonitorDaemon", "MonitorServices",
                 "MonitorStore",
@@ -258,12 +263,15 @@ let package = Package(
             path: "Sources/Programs/monctl"),
         .executableTarget(
             name: "monsim",
-            dependencies: ["CTCMalloc", "Consensus", "Monitor", "MonitorSimulation", argumentParser],
+            dependencies: [
+                "BuildIdentity", "CTCMalloc", "Consensus", "Monitor", "MonitorSimulation", argumentParser,
+            ],
             path: "Sources/Programs/monsim"),
         .executableTarget(
             name: "monstore-tool",
             dependencies: [
-                "ByteText", "CLinux", "CephCluster", "CephCommands", "CephCommon", "CephEncoding",
+                "BuildIdentity", "ByteText", "CLinux", "CephCluster", "CephCommands", "CephCommon",
+                "CephEncoding",
                 "CephPlacement", "CephTypes", "ClusterArchive", "ClusterPlan", "ClusterRecovery",
                 "ClusterWatch", "Consensus", "DatabaseReader", "Messenger", "Monitor", "MonitorServices",
                 "MonitorStore", "SeededRandom", "StatusPage", "StoreAnalysis", "SystemSupport", "WebPort",
@@ -455,7 +463,8 @@ let package = Package(
         .testTarget(
             name: "InteropTests",
             dependencies: [
-                "CephAuth", "CephCluster", "CephEncoding", "CephMessages", "CephPlacement", "ClusterArchive",
+                "BuildIdentity", "CephAuth", "CephCluster", "CephEncoding", "CephMessages", "CephPlacement",
+                "ClusterArchive",
                 "Consensus", "DamagedStores", "Messenger", "Monitor", "MonitorHarness", "MonitorServices",
                 "MonitorStore", "SeededRandom", "TestSupport", "monbench", "monctl", "monsim",
                 "monstore-tool", "swift-ceph-mon", nio, nioConcurrency, nioPosix,

@@ -1,6 +1,6 @@
 # Three monitors:
 #   echo "FSID=$(uuidgen)" > .env                  # only once: the fsid must not change
-#   docker compose up --detach
+#   SOURCE_COMMIT=$(tools/lib/commit) docker compose up --detach
 #   docker compose exec mon-a monctl status
 x-monitor: &monitor
   # Only the service keys builds the image. Docker can refuse several builds of one tag at once.
@@ -17,7 +17,7 @@ services:
   # Generates the monitors' shared keyring on the first start.
   keys:
     image: swift-ceph-mon
-    build: .
+    build: {context: ., args: {SOURCE_COMMIT: "${SOURCE_COMMIT:-unknown}"}}
     pull_policy: never
     entrypoint: [sh, -c, 'test -e "$$0" || swift-ceph-mon --generate-keyring "$$0" --release tentacle', /var/lib/ceph/keyring]
     healthcheck: {disable: true}

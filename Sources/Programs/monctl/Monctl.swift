@@ -1,4 +1,5 @@
 import ArgumentParser
+import BuildIdentity
 import CephCommands
 import ClusterClient
 import Glibc
@@ -33,7 +34,7 @@ struct Monctl: AsyncParsableCommand {
             CEPH_CONF and CEPH_KEYRING are the defaults for --conf and --keyring, and CEPH_ARGS supplies further \
             options. Any ceph.conf option is accepted too, such as --ms-client-mode=secure.
             """,
-        version: "monctl \(MonitorVersion.own), for monitors of \(MonitorVersion.pretty) and others",
+        version: "monctl \(BuildIdentity.description), for monitors of \(MonitorVersion.pretty) and others",
         subcommands: [
             CephCommand.self, Doctor.self, Plan.self, Tell.self, DaemonCommand.self, Backup.self, Follow.self,
             MoveMonitors.self,

@@ -1,4 +1,5 @@
 import ArgumentParser
+import BuildIdentity
 import CTCMalloc  // the daemon's allocator
 
 @main
@@ -6,5 +7,6 @@ struct MonSim: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "monsim",
         abstract: "Runs clusters of monitors in virtual time, with faults, and checks their invariants.",
+        version: "monsim \(BuildIdentity.description)",
         subcommands: [Run.self, Replay.self, Shrink.self, Failover.self, Sites.self])
 }

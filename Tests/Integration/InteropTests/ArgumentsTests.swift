@@ -1,3 +1,4 @@
+import BuildIdentity
 import Foundation
 import MonitorServices
 import TestSupport
@@ -50,15 +51,17 @@ import Testing
         #expect(needed.subtracting(old).sorted() == [])
     }
 
-    @Test func `All programs print the same version`() throws {
-        var versions: Set<String> = []
-        for program in ["swift-ceph-mon", "monstore-tool", "monctl", "monbench"] {
-            let text = try Program.run(Program.built(program), ["--version"]).text
-            let own = try #require(
-                text.firstMatch(of: Regex("\(program) ([0-9]+\\.[0-9]+\\.[0-9]+)\\b")), "\(text)")
-            versions.insert(String(text[try #require(own.output[1].range)]))
-        }
-        #expect(versions.count == 1)
+    @Test(arguments: ["swift-ceph-mon", "monstore-tool", "monctl", "monbench", "monsim"])
+    func `a program prints the version and the commit`(program: String) throws {
+        let text = try Program.run(Program.built(program), ["--version"]).text
+        #expect(text.contains("\(program) \(BuildIdentity.version) (commit "))
+        #expect(text.contains(BuildIdentity.description))
+    }
+
+    @Test func `the image is labelled with the programs' version`() throws {
+        let label = "org.opencontainers.image.version=\(BuildIdentity.version) "
+        let file = try String(contentsOf: Repository.root.appending(path: "Dockerfile"), encoding: .utf8)
+        #expect(file.contains(label))
     }
 
     @Test func `monctl recommends the restore that also reads the OSDs`() throws {

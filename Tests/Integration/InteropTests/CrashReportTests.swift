@@ -1,3 +1,4 @@
+import BuildIdentity
 import Foundation
 import TestSupport
 import Testing
@@ -19,6 +20,7 @@ struct CrashReportTests {
         let report = try #require(try JSONSerialization.jsonObject(with: meta) as? [String: Any])
         #expect(report["crash_id"] as? String == id)
         #expect(report["entity_name"] as? String == "mon.a")
+        #expect(report["swift_ceph_mon_version"] as? String == BuildIdentity.description)
         let time = try #require(report["timestamp"] as? String)
         #expect(
             id.hasPrefix(time + "_") && time.wholeMatch(of: /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z/) != nil)

@@ -15,7 +15,7 @@ struct LogTests {
     @Test func `the log records a monitor's startup, elections and shutdown`() throws {
         let cluster = try OwnCluster(["a", "b", "c"])
         for line in [
-            " 0 ceph version .*, process swift-ceph-mon, pid [0-9]+\n",
+            " 0 ceph version .*, process swift-ceph-mon, pid [0-9]+, version [0-9.]+ \\(commit .+\\)\n",
             " 0 starting mon.b rank 1 at public addrs .* mon_data .*/mon.b fsid [0-9a-f-]{36}\n",
             " 0 mon.b@1\\(probing\\) e[0-9]+ looking for a quorum: probing mon.a, mon.c\n",
             " 0 log_channel\\(cluster\\) log \\[INF\\] : mon.b calling monitor election\n",

@@ -1,3 +1,4 @@
+import BuildIdentity
 import CCrashReport
 import CephCommon
 import CephEncoding
@@ -21,6 +22,7 @@ struct CrashReports {
             [
                 ("process_name", "swift-ceph-mon"), ("entity_name", "mon.\(configuration.id)"),
                 ("ceph_version", configuration.version.short),
+                ("swift_ceph_mon_version", BuildIdentity.description),
             ] + HostMetadata.crashFacts
     }
 

@@ -1,3 +1,4 @@
+import BuildIdentity
 import FoundationEssentials
 import Glibc
 import Monitor
@@ -26,9 +27,8 @@ final class DaemonProcess: Sendable {
         configuration = job.configuration
         log = FileLog(configuration)
         for note in job.notes { log.note(note) }
-        log.note(
-            "\(configuration.version.pretty), process swift-ceph-mon, pid \(configuration.options.identity.processID)"
-        )
+        let process = "process swift-ceph-mon, pid \(configuration.options.identity.processID)"
+        log.note("\(configuration.version.pretty), \(process), version \(BuildIdentity.description)")
         crashes = CrashReports(configuration)
         if configuration.options.bool(.fatal_signal_handlers) { crashes?.watch(log: log.path) }
         if let warning = StartSteps(configuration: configuration).enterDirectory() {

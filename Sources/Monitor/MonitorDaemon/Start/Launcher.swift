@@ -1,3 +1,4 @@
+import BuildIdentity
 import Glibc
 import Monitor
 import MonitorServices
@@ -32,7 +33,7 @@ package enum Launcher {
                 return .ended(0)
             case .version:
                 let version = InstalledCeph.shownVersion(with: InstalledCeph(environment: environment))
-                Terminal.print("\(version.pretty), swift-ceph-mon \(MonitorVersion.own)")
+                Terminal.print("\(version.pretty), swift-ceph-mon \(BuildIdentity.description)")
                 return .ended(0)
             case .generateKeyring(let path):
                 // With an aes key in its first keyring, a cluster of 20.2 would have to allow that weak type.

@@ -1,10 +1,7 @@
 import CephEncoding
 
-/// This project's version, and the Ceph version that is reported when no cluster is known.
+/// The Ceph version that is reported when no cluster is known.
 package enum MonitorVersion {
-    /// The version of this project's programs and packages; see `docs/compatibility.md`.
-    package static let own = "0.9.0"
-
     package static let short = "16.2.15"
     package static let commit = "618f440892089921c3e944a991122ddc44e60516"
     package static let release = "pacific"
