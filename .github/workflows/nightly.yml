@@ -12,6 +12,12 @@ jobs:
   test:
     runs-on: ubuntu-latest
     timeout-minutes: 360
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [tests, thrasher, checks, deployments]
+    env:
+      TEST_PARTS: ${{ matrix.part }}
     container:
       image: swift:6.3-bookworm
       # The tests use network namespaces, loop devices and chroot. overlayfs cannot have its upper directory on the
@@ -21,6 +27,23 @@ jobs:
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$PWD"
       - run: tools/test --all
+
+  # Ceph's tests take ten hours. Each job runs a quarter, two at a time.
+  qa:
+    runs-on: ubuntu-latest
+    timeout-minutes: 240
+    strategy:
+      fail-fast: false
+      matrix:
+        quarter: [0, 1, 2, 3]
+    container:
+      image: swift:6.3-bookworm
+      options: --privileged --init --volume /dev:/dev --volume /tmp --volume /var/tmp --volume /var/cache/swift-ceph-mon
+    steps:
+      - uses: actions/checkout@v4
+      - run: git config --global --add safe.directory "$PWD"
+      - run: tools/setup --tests && swift build --product swift-ceph-mon
+      - run: tools/qa/run --list | awk 'NR % 4 == ${{ matrix.quarter }} { print $3 }' | xargs tools/qa/run
 
   # These checks need further tools or a build of their own, or they change fixtures.
   check:
