@@ -12,7 +12,7 @@ WORKDIR /src
 COPY tools/setup tools/setup
 COPY tools/lib/script.sh tools/lib/script.sh
 RUN tools/setup && apt-get install --yes --no-install-recommends help2man
-# The programs' layer has no pages or settings, so that editing those does not repeat the build.
+# The programs' layer has no pages or settings, so that editing those repeats the build only if SOURCE_COMMIT changes.
 COPY Package.swift LICENSE NOTICE ./
 COPY Sources Sources
 COPY Tests Tests

@@ -5,6 +5,6 @@ package enum BuildIdentity {
 
     /// The version and the output of `tools/lib/commit`, such as `0.10.0 (commit 23a7255b90c1-modified)`.
     ///
-    /// It is never inlined, so that a new commit recompiles only this module.
+    /// It is never inlined, so that a release build recompiles only this module after a commit.
     @inline(never) package static var description: String { "\(version) (commit \(sourceCommit))" }
 }

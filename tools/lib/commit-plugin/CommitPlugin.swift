@@ -1,16 +1,21 @@
 import Foundation
 import PackagePlugin
 
-/// Generates `sourceCommit` before every build. The manifest cannot supply it, because SwiftPM caches manifests.
+/// Generates `sourceCommit` in every build.
+///
+/// SwiftPM caches the manifest, and runs prebuild commands only when it plans a build again, so both would keep an old commit.
+/// This command touches its own input, which makes the next build repeat it.
 @main struct CommitPlugin: BuildToolPlugin {
-    func createBuildCommands(context: PluginContext, target: Target) -> [Command] {
+    func createBuildCommands(context: PluginContext, target: Target) throws -> [Command] {
         let script = context.package.directoryURL.appending(path: "tools/lib/commit")
-        let directory = context.pluginWorkDirectoryURL
+        let source = context.pluginWorkDirectoryURL.appending(path: "SourceCommit.swift")
+        let stamp = context.pluginWorkDirectoryURL.appending(path: "stamp")
+        try Data().write(to: stamp)
         return [
-            .prebuildCommand(
+            .buildCommand(
                 displayName: "Identifying the commit", executable: URL(filePath: "/bin/sh"),
-                arguments: [script.path, directory.appending(path: "SourceCommit.swift").path],
-                environment: ProcessInfo.processInfo.environment, outputFilesDirectory: directory)
+                arguments: ["-c", #"sh "$0" "$1" && touch "$2""#, script.path, source.path, stamp.path],
+                inputFiles: [stamp], outputFiles: [source])
         ]
     }
 }
