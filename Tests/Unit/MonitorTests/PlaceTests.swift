@@ -115,6 +115,16 @@ import Testing
         #expect(try monitor.monmap.monitors["a"]?.publicAddresses == Self.addresses(9) && monitor.isLeader)
     }
 
+    /// Otherwise the monitor would keep connecting to the address that a member has left.
+    @Test func `an address is no extra peer once a quorum has it as a member`() throws {
+        let (monitor, environment) = try Self.start(["a"])
+        for host in [1, 5] { monitor.member.prober.addExtraPeer(try Self.addresses(host)) }
+        monitor.member.prober.bootstrap()
+        try environment.advance(by: .seconds(5))
+        #expect(monitor.isLeader)
+        #expect(try monitor.member.prober.extraPeers == [Self.addresses(5)])
+    }
+
     private static func come(
         _ monitor: Monitor, _ name: String, _ number: UInt64, by reached: EntityAddressVector?
     ) throws {

@@ -149,6 +149,8 @@ package final class Prober: MemberComponent {
     func quorumFormed() {
         (outsideQuorum, results, quietUntil) = ([], [:], nil)
         for name in member.quorumNames { faults[name] = nil }
+        // Otherwise a member's address would still be probed after the member has moved or has been removed.
+        extraPeers = extraPeers.filter { member.rank(of: $0) == nil }
     }
 
     private func note(_ fault: QuorumFault?, at addresses: EntityAddressVector) {
