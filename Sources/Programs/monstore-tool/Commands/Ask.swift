@@ -38,8 +38,7 @@ struct Ask: ParsableCommand {
         if let version = request.version {
             let (past, unknown) = try PastStore.make(from: snapshot, at: version)
             for key in unknown {
-                Terminal.note(
-                    "\(key.prefix)/\(key.key): the value at that version is no longer in the Paxos log")
+                Terminal.note("\(key.prefix)/\(key.key): the Paxos log has no value for that version")
             }
             source = past
         }
