@@ -26,7 +26,7 @@ class Operator:
         actions: dict[str, Callable[..., object]] = {
             r"on every other host that had a monitor: (.*)": self._disable_monitors,
             r"set in (\S+) and (\S+) on every host: (mon_host = .*)": self._set_mon_host,
-            r"restart all OSDs, managers and MDSs after changing mon_host: .*": self._require_stopped_daemons,
+            r"restart all OSDs, managers and MDSs after changing mon_host .*": self._require_stopped_daemons,
             r"on every host, restart managers, MDSs and gateways: (.*)": self._run_everywhere,
             r"restart every client .*": self._restart_clients,
             r"on every host, to start managers and OSDs: (.*)": self._run_everywhere,
