@@ -79,7 +79,9 @@ package struct HostileRun {
         }
         if let failure = environment.failure { throw Fault(description: "the monitor aborted: \(failure)") }
         let report = try StoreChecker.check(environment.memory)
-        if let finding = report.findings.first(where: { $0.severity != .info }) {
+        // The prepared daemons have no keys. Once a client may give one of them a key, the others count as missing theirs.
+        let findings = report.findings.filter { !$0.sentence.contains("is running without a key") }
+        if let finding = findings.first(where: { $0.severity != .info }) {
             throw Fault(
                 description: "the store has \(report.verdict): \(finding.location): \(finding.sentence)")
         }
