@@ -13,6 +13,7 @@ import NIOCore
     init(in fleet: Fleet) async throws {
         let key = try await fleet.admin.command(
             "auth get-or-create", #""entity":"mgr.fleet","caps":["mon","allow profile mgr"]"#)
+        try await fleet.admin.waitForPeons()
         var configuration = fleet.network.target
         (configuration.name, configuration.keyring) = (
             AuthEntityName(.mgr, "fleet"), try KeyRing(bytes: key.output)

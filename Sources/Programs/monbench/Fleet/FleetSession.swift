@@ -82,6 +82,12 @@ import NIOCore
         return reply
     }
 
+    /// Returns when every monitor has applied the earlier commands. Until then, a peon of ceph-mon refuses a new key.
+    func waitForPeons() async throws {
+        // A peon accepts this entry only after it has applied the previous commit.
+        try await command("log", #""logtext":["monbench has created keys"]"#)
+    }
+
     func close() async {
         receiver?.cancel()
         await client.shutdown()

@@ -42,6 +42,7 @@ import NIOCore
             "[osd.\($0)]\nkey = \(key)\ncaps mon = \"allow profile osd\"\n"
         }.joined()
         try await admin.command("auth import", input: ByteBuffer(cephText: text))
+        try await admin.waitForPeons()
         return try KeyRing(text: text)
     }
 
