@@ -94,7 +94,8 @@ class MonitorCluster(Cluster):
         self._monbench = monbench
         self._conf = self.lab.conf
         program = server.root.command(server.program)
-        lines = ["mon_cluster_log_file = $run_dir/cluster.$id.log", "mon_data = $run_dir/$id.disk/data", *settings]
+        lines = ["mon_cluster_log_file = $run_dir/cluster.$id.log", "mon_data = $run_dir/$id.disk/data",
+                 "mon_keyvaluedb = rocksdb", *settings]
         self.lab.create_monitors(program, "\n".join(lines), [self._address(member) for member in self.ids])
         for member in self.ids:
             self.lab.start(member, *self._launcher(member), *program, "-i", member, "-f")
