@@ -32,6 +32,7 @@ struct ArchivePagesTests {
             "/root/passphrase": "passphrase", "/tmp/maps": "/run/maps", "--at 2h": "--at 1s",
             "--osd-maps DIR…": "--osd-maps maps-0", "STORE…": "ceph-c",
             "--keyrings DIR…": "--keyrings /etc/ceph",
+            "monstore-tool /usr/local/bin": "monstore-tool installed",
         ]
     }
 
@@ -138,8 +139,9 @@ struct ArchivePagesTests {
     // MARK: monitors-are-dead.md
 
     private func stopCluster() throws {
-        try host.run("docker build")
-        try host.shell("./monstore-tool --version; rm monstore-tool")
+        try host.run("--entrypoint cat")
+        try host.run("install monstore-tool")
+        try host.shell("./installed --version; rm monstore-tool installed")
         let unit = "/var/lib/ceph/cluster/osd.1/unit.poststop"
         try host.shell("install -D /dev/null \(unit)")
         try host.run("for f in")
