@@ -119,7 +119,7 @@ struct Follow: AsyncParsableCommand {
         let secret = try archiveKey.map { ArchiveKeys.Secret(contents: try FileBytes.read($0)) }
         let writer = try ArchiveWriter(
             path: archive, secret: secret, recipients: recipient.map(FileBytes.read))
-        if let warning = secret?.warning { Terminal.note(warning) }
+        if let warning = secret?.warning(forArchive: archive) { Terminal.note(warning) }
         let watch = try await startWatch(secret)
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let follower = try Follower(writer, cluster, group, keeping, secret, watch, callbacks: .standard)

@@ -28,7 +28,7 @@ enum ArchiveOptions {
         // reading the frame.
         for setting in [M_MMAP_THRESHOLD, M_TRIM_THRESHOLD] { _ = mallopt(setting, 1 << 30) }
         let secret = try secret
-        if let warning = secret?.warning { Terminal.note(warning) }
+        if let warning = secret?.warning(forArchive: path) { Terminal.note(warning) }
         return try Archive(path: path, secret: secret)
     }
 

@@ -42,9 +42,12 @@ package final class ArchiveKeys {
             }
         }
 
-        /// The warning for an existing archive that this secret opens; nil if the secret can be trusted.
-        package var warning: String? {
+        /// The warning for an archive that this secret opens although it cannot be trusted.
+        package func warning(forArchive path: String) -> String? {
             guard case .publicText = self else { return nil }
+            // A recipient's certificate is easily passed instead of its private key, and that archive is sound.
+            let keys = ArchiveKeys(path, self)
+            guard (0..<keys.newest).contains(where: { keys.canOpen($0 + 1) }) else { return nil }
             return
                 "warning: the --archive-key file is a certificate, a public key or a keyring, so others may know this "
                 + "archive's passphrase, and it holds every key of the cluster. Start a new archive with a real passphrase, "

@@ -35,7 +35,19 @@ import Testing
         #expect(
             try Archive(path: scratch.path, secret: secret).state(at: nil).store.contents()
                 == cluster.states.last?.contents)
-        #expect(secret.warning != nil && ArchiveKeys.Secret(contents: Array("[horse]\n".utf8)).warning == nil)
+        #expect(secret.warning(forArchive: scratch.path) != nil)
+    }
+
+    @Test(arguments: [nil, "[horse]\n"])
+    func `A certificate causes no warning about an archive that it does not open`(passphrase: String?) throws
+    {
+        let secret = passphrase.map { ArchiveKeys.Secret(contents: Array($0.utf8)) }
+        var cluster = RecordedCluster(seed: 1)
+        _ = try cluster.commit()
+        try cluster.copy(to: ArchiveWriter(path: scratch.path, secret: secret))
+        let certificate = ArchiveKeys.Secret(contents: Array("-----BEGIN CERTIFICATE-----\n".utf8))
+        #expect(certificate.warning(forArchive: scratch.path) == nil)
+        #expect(secret?.warning(forArchive: scratch.path) == nil)
     }
 
     @Test func `An archive with a passphrase opens only with that passphrase`() throws {
