@@ -140,7 +140,6 @@ struct ArchivePagesTests {
 
     private func stopCluster() throws {
         try host.run("--entrypoint cat")
-        try host.run("install monstore-tool")
         try host.shell("./installed --version; rm monstore-tool installed")
         let unit = "/var/lib/ceph/cluster/osd.1/unit.poststop"
         try host.shell("install -D /dev/null \(unit)")
