@@ -38,6 +38,19 @@ import Testing
         #expect(try again.value(of: StoreKey("p", "100")) == nil)
     }
 
+    @Test func `The block cache does not keep the blocks of deleted tables`() throws {
+        let store = try open()
+        func cachedBytesAfterReadingNewTables() throws -> Int {
+            try fill(store, rounds: 1)
+            try store.compactAll()
+            for key in 0..<100 { _ = try store.value(of: StoreKey("p", "\(key)")) }
+            return try #require(store.property("rocksdb.block-cache-usage").flatMap { Int($0) })
+        }
+        let sizes = try (0..<20).map { _ in try cachedBytesAfterReadingNewTables() }
+        #expect(sizes[0] > 200_000, "the values that were read are cached")
+        #expect(try #require(sizes.suffix(10).min()) < 2 * sizes[0], "\(sizes)")
+    }
+
     @Test func `A compaction of a range or the entire store frees space and keeps every key`() throws {
         let store = try open { $0.settings = "write_buffer_size=1M,compression=kNoCompression" }
         try fill(store, rounds: 60)

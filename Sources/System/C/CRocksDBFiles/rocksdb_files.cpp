@@ -1,9 +1,11 @@
 // RocksDB's C interface has neither file systems nor event listeners, so this part is C++.
 #include "CRocksDBFiles.h"
 
+#include <rocksdb/cache.h>
 #include <rocksdb/db.h>
 #include <rocksdb/file_system.h>
 #include <rocksdb/listener.h>
+#include <rocksdb/table.h>
 
 #include <algorithm>
 #include <atomic>
@@ -97,6 +99,21 @@ public:
     }
 };
 
+/// Empties the block cache when a table is deleted.
+///
+/// RocksDB keeps the blocks of deleted tables until the cache is full, and cannot drop those of one table. A monitor's trims
+/// replace its tables all the time, so the cache would fill with blocks that nothing can read.
+class CacheCleaner final : public EventListener {
+public:
+    explicit CacheCleaner(std::shared_ptr<Cache> cache) : cache(std::move(cache)) {}
+
+    // Reads may run meanwhile: under each shard's lock, this frees only its LRU list, which has no block that is in use.
+    void OnTableFileDeleted(const TableFileDeletionInfo &) override { cache->EraseUnRefEntries(); }
+
+private:
+    const std::shared_ptr<Cache> cache;
+};
+
 class Files final : public FileSystemWrapper {
 public:
     explicit Files(Guard &guard) : FileSystemWrapper(FileSystem::Default()), guard(guard) {}
@@ -139,6 +156,8 @@ rocksdb_files *rocksdb_files_install(void *options, rocksdb_files_disk disk) {
     auto native = static_cast<Options *>(options);
     native->env = files->env.get();
     native->listeners.push_back(std::make_shared<Listener>());
+    auto table = native->table_factory->GetOptions<BlockBasedTableOptions>();
+    if (table && table->block_cache) native->listeners.push_back(std::make_shared<CacheCleaner>(table->block_cache));
     return files;
 }
 
