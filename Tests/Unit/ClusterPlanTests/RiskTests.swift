@@ -98,6 +98,16 @@ final class RiskTests {
         #expect(try cluster.plan("osd pool set copies scrub_priority 3").result == .noRisk)
     }
 
+    @Test(arguments: ["full", "backfillfull"])
+    func `a ratio below the nearfull ratio has no effect on OSDs`(name: String) throws {
+        #expect(try cluster.plan("osd set-\(name)-ratio 0.01").codes == ["OSD_OUT_OF_ORDER_FULL"])
+    }
+
+    @Test func `OSDs become full with the last of the three ratios that is lowered`() throws {
+        (cluster.map.fullRatio, cluster.map.backfillFullRatio) = (0.01, 0.01)
+        #expect(try cluster.plan("osd set-nearfull-ratio 0.01").items(of: "OSD_FULL").count == 8)
+    }
+
     @Test func `OSDs that end above mon_max_pg_per_osd are listed`() throws {
         cluster.configKeys["config/global/mon_max_pg_per_osd"] = "16"
         let report = try cluster.plan("osd out 0 1")

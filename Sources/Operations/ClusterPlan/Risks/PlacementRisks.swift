@@ -13,7 +13,7 @@ struct PlacementRisks {
     let markedDown: Set<Int32>
 
     var gaps: [String] {
-        let mayFill = movement.pgs > 0 || after.osdMap.fullRatio < before.osdMap.fullRatio
+        let mayFill = movement.pgs > 0 || FullRatios(after.osdMap).full < FullRatios(before.osdMap).full
         return movement.basis == .unknown && mayFill
             ? ["whether OSDs become full: there are no statistics"] : []
     }
@@ -81,13 +81,14 @@ struct PlacementRisks {
 
     /// Lists each OSD under the highest ratio that it ends above, if it gains data or if the plan lowers that ratio.
     private var fillRisks: [PlanRisk?] {
-        let ratios: [(code: String, name: String, value: KeyPath<OSDMap, Float>)] = [
-            ("OSD_FULL", "full", \.fullRatio), ("OSD_BACKFILLFULL", "backfillfull", \.backfillFullRatio),
-            ("OSD_NEARFULL", "nearfull", \.nearFullRatio),
+        let ratios: [(code: String, name: String, value: KeyPath<FullRatios, Double>)] = [
+            ("OSD_FULL", "full", \.full), ("OSD_BACKFILLFULL", "backfillfull", \.backfillFull),
+            ("OSD_NEARFULL", "nearfull", \.nearFull),
         ]
         var listed: Set<Int32> = []
         return ratios.map { code, name, value in
-            let (old, new) = (Double(before.osdMap[keyPath: value]), Double(after.osdMap[keyPath: value]))
+            let old = FullRatios(before.osdMap)[keyPath: value]
+            let new = FullRatios(after.osdMap)[keyPath: value]
             let osds = movement.osds.compactMap { osd -> (id: Int32, fill: Double)? in
                 guard osd.isUp, new > 0, let fill = osd.fill?.after, fill > new,
                     osd.netGain > 0 || fill <= old,
