@@ -54,6 +54,7 @@ final class HostFailureTests {
 
     @Test(arguments: ["osd set noout", "osd set nobackfill", "osd set-backfillfull-ratio 0.01"])
     func `a wait that never ends is not judged`(command: String) throws {
+        // OSDs ignore a backfillfull ratio below the nearfull ratio.
         cluster.map.nearFullRatio = 0.01
         let report = try cluster.plan(command, "# plan: fail osd.0", "wait until clean")
         #expect(report.codes.contains("NEVER_CLEAN") && !report.notJudged.isEmpty)

@@ -13,7 +13,7 @@ struct PlacementRisks {
     let markedDown: Set<Int32>
 
     var gaps: [String] {
-        let mayFill = movement.pgs > 0 || FullRatios(after.osdMap).full < FullRatios(before.osdMap).full
+        let mayFill = movement.pgs > 0 || after.fullRatios.full < before.fullRatios.full
         return movement.basis == .unknown && mayFill
             ? ["whether OSDs become full: there are no statistics"] : []
     }
@@ -87,10 +87,9 @@ struct PlacementRisks {
         ]
         var listed: Set<Int32> = []
         return ratios.map { code, name, value in
-            let old = FullRatios(before.osdMap)[keyPath: value]
-            let new = FullRatios(after.osdMap)[keyPath: value]
+            let (old, new) = (before.fullRatios[keyPath: value], after.fullRatios[keyPath: value])
             let osds = movement.osds.compactMap { osd -> (id: Int32, fill: Double)? in
-                guard osd.isUp, new > 0, let fill = osd.fill?.after, fill > new,
+                guard osd.isUp, let fill = osd.fill?.after, fill > new,
                     osd.netGain > 0 || fill <= old,
                     listed.insert(osd.id).inserted
                 else { return nil }
@@ -124,6 +123,8 @@ struct PlacementRisks {
 }
 
 extension SandboxState {
+    fileprivate var fullRatios: FullRatios { FullRatios(osdMap, options) }
+
     /// The most PGs that an OSD should have.
     var pgLimit: Int {
         let limit: Int = options.int(.mon_max_pg_per_osd)
