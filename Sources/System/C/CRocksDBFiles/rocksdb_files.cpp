@@ -107,7 +107,8 @@ class CacheCleaner final : public EventListener {
 public:
     explicit CacheCleaner(std::shared_ptr<Cache> cache) : cache(std::move(cache)) {}
 
-    // Reads may run meanwhile: under each shard's lock, this frees only its LRU list, which has no block that is in use.
+    // cache.h forbids this call during reads, but LRUCache locks each shard and frees only the blocks that no read uses.
+    // Check that again for a new version of RocksDB.
     void OnTableFileDeleted(const TableFileDeletionInfo &) override { cache->EraseUnRefEntries(); }
 
 private:
@@ -156,7 +157,7 @@ rocksdb_files *rocksdb_files_install(void *options, rocksdb_files_disk disk) {
     auto native = static_cast<Options *>(options);
     native->env = files->env.get();
     native->listeners.push_back(std::make_shared<Listener>());
-    auto table = native->table_factory->GetOptions<BlockBasedTableOptions>();
+    auto table = native->table_factory ? native->table_factory->GetOptions<BlockBasedTableOptions>() : nullptr;
     if (table && table->block_cache) native->listeners.push_back(std::make_shared<CacheCleaner>(table->block_cache));
     return files;
 }

@@ -24,7 +24,8 @@ typedef struct {
     void (*refused)(void *context);
 } rocksdb_files_disk;
 
-/// Makes a database use this file access. `options` is a `rocksdb_options_t`.
+/// Makes a database use this file access, and empty its block cache whenever it deletes a table.
+/// `options` is a `rocksdb_options_t`.
 rocksdb_files *rocksdb_files_install(void *options, rocksdb_files_disk disk);
 
 /// Call this only after the database is closed.
