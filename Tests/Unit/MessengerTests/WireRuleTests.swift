@@ -69,6 +69,19 @@ import Testing
 
     // MARK: msgr v1
 
+    @Test func `a client waits for an authorizer reply of 64 KiB, but for no larger one`() throws {
+        func announce(_ length: UInt32) throws {
+            var pair = started(isV1: true)
+            var reply = V1ConnectReply()
+            reply.authorizerLength = length
+            var bytes = pair.server.output
+            reply.write(to: &bytes)
+            try pair.giveClient(bytes)
+        }
+        try announce(64 << 10)
+        #expect(refusal { try announce(64 << 10 + 1) }.contains("too large"))
+    }
+
     @Test func `an old keepalive has no timestamp, and gets no reply`() throws {
         var pair = try opened(isV1: true)
         let seen = pair.serverEvents.count

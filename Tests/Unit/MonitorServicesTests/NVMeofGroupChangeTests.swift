@@ -187,6 +187,16 @@ import Testing
         #expect(group.disasters.isEmpty)
     }
 
+    @Test func `a disaster is forgotten with the last gateway of its location`() throws {
+        let group = try Group(["a", "b"], locations: ["x", "y"])
+        group.change { $0.gatewayWentDown("a") }
+        try group.change { try $0.declareLost("x") }
+        group.change { $0.beginDeletion(of: "a") }
+        #expect(group.disasters.map(\.key) == ["x"])
+        #expect(group.change { $0.finishDeletion() })
+        #expect(group.disasters.isEmpty)
+    }
+
     @Test func `a deleted gateway stays until no namespace is in its group`() throws {
         let group = try Group(["a", "b"])
         group.change {
