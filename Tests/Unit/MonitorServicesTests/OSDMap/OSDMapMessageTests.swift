@@ -82,6 +82,16 @@ import Testing
         #expect(answers.contains { ($0 as? MOSDMarkMeDown) == message })
     }
 
+    @Test func `a lowered report timeout also applies to OSDs that have sent no beacon yet`() throws {
+        let world = try OSDCluster(osds: 3)
+        try world.environment.advance(by: .seconds(10))
+        try world.monitor.run("config set", ["who": "mon", "name": "mon_osd_report_timeout", "value": "30"])
+        try world.environment.advance(by: .seconds(35))
+        #expect(world.map.isUp(0))
+        try world.environment.advance(by: .seconds(35))
+        #expect(world.map.isDown(0))
+    }
+
     @Test func `silent OSDs are marked down, and later out`() throws {
         let world = try OSDCluster(osds: 3)
         func beacons() throws {

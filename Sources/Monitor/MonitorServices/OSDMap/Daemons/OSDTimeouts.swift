@@ -7,8 +7,8 @@ import CephPlacement
 package final class OSDTimeouts: OSDMapComponent {
     unowned let service: OSDMapService
 
-    /// The time of each OSD's last beacon, and its beacon interval in seconds.
-    private var lastBeacons: [Int32: (time: Duration, interval: Int32)] = [:]
+    /// The time of each OSD's last beacon, and its beacon interval in seconds once a beacon has stated it.
+    private var lastBeacons: [Int32: (time: Duration, interval: Int32?)] = [:]
     /// When each OSD went down that is not marked out yet.
     private var downSince: [Int32: Duration] = [:]
 
@@ -27,14 +27,13 @@ package final class OSDTimeouts: OSDMapComponent {
             }
             guard committed.isUp(osd), next.isUp(osd) else { continue }
             guard let last = lastBeacons[osd] else {
-                // The OSD's beacon interval is unknown, so it gets two timeouts, as from a new leader in Ceph.
-                lastBeacons[osd] = (context.quorum.time, Int32(clamping: settings.reportTimeout))
+                lastBeacons[osd] = (context.quorum.time, nil)
                 continue
             }
             let silence = (context.quorum.time - last.time).inSeconds
-            guard silence > max(timeout, 2 * Double(last.interval)), service.policy.mayMarkDown(osd) else {
-                continue
-            }
+            // An OSD with an unknown beacon interval gets two timeouts, as from a new leader in Ceph.
+            let interval = last.interval.map { Double($0) } ?? timeout
+            guard silence > max(timeout, 2 * interval), service.policy.mayMarkDown(osd) else { continue }
             logIfKept(
                 .info,
                 "osd.\(osd) marked down after no beacon for \(CephNumber.fixed(silence, precision: 6)) seconds"
