@@ -108,11 +108,11 @@ final class RiskTests {
         #expect(try cluster.plan("osd set-nearfull-ratio 0.01").items(of: "OSD_FULL").count == 8)
     }
 
-    @Test func `OSDs ignore all ratios while the nearfull ratio is 0`() throws {
+    @Test func `a ratio of 0 is judged as the option that replaces it in the next epoch`() throws {
         (cluster.map.fullRatio, cluster.map.backfillFullRatio) = (0.01, 0.01)
         #expect(try cluster.plan("osd set-nearfull-ratio 0").items(of: "OSD_FULL").isEmpty)
-        cluster.map.nearFullRatio = 0
-        #expect(try cluster.plan("osd set-nearfull-ratio 0.01").items(of: "OSD_FULL").count == 8)
+        cluster.configKeys["config/global/mon_osd_nearfull_ratio"] = "0.01"
+        #expect(try cluster.plan("osd set-nearfull-ratio 0").items(of: "OSD_FULL").count == 8)
     }
 
     @Test func `OSDs that end above mon_max_pg_per_osd are listed`() throws {

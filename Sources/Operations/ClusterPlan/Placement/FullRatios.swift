@@ -10,16 +10,13 @@ struct FullRatios {
     let full: Double
 
     init(_ map: OSDMap, _ options: MonitorOptions) {
-        guard map.nearFullRatio > 0 else {
-            // An OSD then takes all ratios for invalid, and uses its failsafe ratio, which may be a percentage.
-            let failsafe = options.float(.osd_failsafe_full_ratio)
-            full = max(
-                failsafe > 1 ? failsafe / 100 : failsafe, Double(max(map.fullRatio, map.backfillFullRatio)))
-            (nearFull, backfillFull) = (full, full)
-            return
+        // In the next epoch, the monitor replaces a ratio of 0 with its option, which may be a percentage.
+        func lasting(_ ratio: Float, _ option: FloatOption) -> Double {
+            let initial = options.float(option)
+            return ratio > 0 ? Double(ratio) : initial > 1 ? initial / 100 : initial
         }
-        nearFull = Double(map.nearFullRatio)
-        backfillFull = max(Double(map.backfillFullRatio), nearFull)
-        full = max(Double(map.fullRatio), backfillFull)
+        nearFull = lasting(map.nearFullRatio, .mon_osd_nearfull_ratio)
+        backfillFull = max(lasting(map.backfillFullRatio, .mon_osd_backfillfull_ratio), nearFull)
+        full = max(lasting(map.fullRatio, .mon_osd_full_ratio), backfillFull)
     }
 }

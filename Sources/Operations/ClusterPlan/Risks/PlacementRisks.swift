@@ -89,7 +89,7 @@ struct PlacementRisks {
         return ratios.map { code, name, value in
             let (old, new) = (before.fullRatios[keyPath: value], after.fullRatios[keyPath: value])
             let osds = movement.osds.compactMap { osd -> (id: Int32, fill: Double)? in
-                guard osd.isUp, let fill = osd.fill?.after, fill > new,
+                guard osd.isUp, new > 0, let fill = osd.fill?.after, fill > new,
                     osd.netGain > 0 || fill <= old,
                     listed.insert(osd.id).inserted
                 else { return nil }

@@ -57,7 +57,7 @@ struct RiskAssessment {
         }
         let limit = FullRatios(map, before.options).backfillFull
         let isTooFull = try movement(to: map).osds.contains {
-            $0.isUp && $0.netGain > 0 && $0.fill?.after ?? 0 > limit
+            $0.isUp && $0.netGain > 0 && limit > 0 && $0.fill?.after ?? 0 > limit
         }
         let obstacle = isTooFull ? "OSDs reach the backfillfull ratio" : try data.recover(to: map)
         if obstacle != nil { gaps.insert("the steps after a wait that never ends") }
