@@ -84,11 +84,11 @@ import Testing
 
     @Test func `a lowered report timeout also applies to OSDs that have sent no beacon yet`() throws {
         let world = try OSDCluster(osds: 3)
-        try world.environment.advance(by: .seconds(10))
+        try world.environment.advance(by: .seconds(100))
         try world.monitor.run("config set", ["who": "mon", "name": "mon_osd_report_timeout", "value": "30"])
-        try world.environment.advance(by: .seconds(35))
-        #expect(world.map.isUp(0))
-        try world.environment.advance(by: .seconds(35))
+        try world.environment.advance(by: .seconds(25))
+        #expect(world.map.isUp(0), "the OSD has one timeout from the change")
+        try world.environment.advance(by: .seconds(25))
         #expect(world.map.isDown(0))
     }
 

@@ -7,7 +7,7 @@ import CephPlacement
 package final class OSDTimeouts: OSDMapComponent {
     unowned let service: OSDMapService
 
-    /// The time of each OSD's last beacon, and its beacon interval in seconds once a beacon has stated it.
+    /// The time of each OSD's last beacon, and its beacon interval in seconds; nil while waiting for the first beacon.
     private var lastBeacons: [Int32: (time: Duration, interval: Int32?)] = [:]
     /// When each OSD went down that is not marked out yet.
     private var downSince: [Int32: Duration] = [:]
@@ -31,9 +31,14 @@ package final class OSDTimeouts: OSDMapComponent {
                 continue
             }
             let silence = (context.quorum.time - last.time).inSeconds
-            // An OSD with an unknown beacon interval gets two timeouts, as from a new leader in Ceph.
-            let interval = last.interval.map { Double($0) } ?? timeout
-            guard silence > max(timeout, 2 * interval), service.policy.mayMarkDown(osd) else { continue }
+            guard let interval = last.interval else {
+                // The OSD's beacon interval is unknown, so its timer starts after one timeout, as under a new leader in Ceph.
+                if silence > timeout { lastBeacons[osd] = (context.quorum.time, 0) }
+                continue
+            }
+            guard silence > max(timeout, 2 * Double(interval)), service.policy.mayMarkDown(osd) else {
+                continue
+            }
             logIfKept(
                 .info,
                 "osd.\(osd) marked down after no beacon for \(CephNumber.fixed(silence, precision: 6)) seconds"
