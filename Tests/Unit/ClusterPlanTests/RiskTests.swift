@@ -109,10 +109,10 @@ final class RiskTests {
     }
 
     @Test func `a ratio of 0 is judged as the option that replaces it in the next epoch`() throws {
-        (cluster.map.fullRatio, cluster.map.backfillFullRatio) = (0.01, 0.01)
-        #expect(try cluster.plan("osd set-nearfull-ratio 0").items(of: "OSD_FULL").isEmpty)
-        cluster.configKeys["config/global/mon_osd_nearfull_ratio"] = "0.01"
-        #expect(try cluster.plan("osd set-nearfull-ratio 0").items(of: "OSD_FULL").count == 8)
+        (cluster.map.nearFullRatio, cluster.map.backfillFullRatio) = (0.01, 0.01)
+        #expect(try cluster.plan("osd set-full-ratio 0").items(of: "OSD_FULL").isEmpty)
+        (cluster.map.nearFullRatio, cluster.map.fullRatio) = (0, 0.01)
+        #expect(try cluster.plan("osd set-nearfull-ratio 0.01").items(of: "OSD_FULL").count == 8)
     }
 
     @Test func `OSDs that end above mon_max_pg_per_osd are listed`() throws {
