@@ -92,6 +92,20 @@ import Testing
         #expect(world.map.isDown(0))
     }
 
+    @Test func `under an established leader, an OSD that dies right after its boot gets one report timeout`()
+        throws
+    {
+        let world = try OSDCluster(osds: 3)
+        try world.monitor.run("config set", ["who": "mon", "name": "mon_osd_report_timeout", "value": "30"])
+        try world.environment.advance(by: .seconds(100))
+        try #require(world.map.isDown(0))
+        try world.boot(0)
+        try world.environment.advance(by: .seconds(25))
+        #expect(world.map.isUp(0))
+        try world.environment.advance(by: .seconds(20))
+        #expect(world.map.isDown(0))
+    }
+
     @Test func `silent OSDs are marked down, and later out`() throws {
         let world = try OSDCluster(osds: 3)
         func beacons() throws {

@@ -7,8 +7,10 @@ import CephPlacement
 package final class OSDTimeouts: OSDMapComponent {
     unowned let service: OSDMapService
 
-    /// The time of each OSD's last beacon, and its beacon interval in seconds; nil while waiting for the first beacon.
-    private var lastBeacons: [Int32: (time: Duration, interval: Int32?)] = [:]
+    /// The time of each OSD's last beacon, and its beacon interval in seconds.
+    private var lastBeacons: [Int32: (time: Duration, interval: Int32)] = [:]
+    /// When this monitor took over from another leader, or first led.
+    private var leadingSince: Duration?
     /// When each OSD went down that is not marked out yet.
     private var downSince: [Int32: Duration] = [:]
 
@@ -17,6 +19,10 @@ package final class OSDTimeouts: OSDMapComponent {
     /// Marks down the OSDs whose beacons have timed out (`handle_osd_timeouts`).
     func markSilentOSDsDown() -> Bool {
         let timeout = Double(settings.reportTimeout)
+        let since = leadingSince ?? context.quorum.time
+        leadingSince = since
+        // A new leader has yet to learn the OSDs' beacon intervals, which may be longer than the timeout.
+        guard (context.quorum.time - since).inSeconds >= timeout else { return false }
         var changed = false
         let committed = committed
         let next = next
@@ -27,16 +33,11 @@ package final class OSDTimeouts: OSDMapComponent {
             }
             guard committed.isUp(osd), next.isUp(osd) else { continue }
             guard let last = lastBeacons[osd] else {
-                lastBeacons[osd] = (context.quorum.time, nil)
+                lastBeacons[osd] = (context.quorum.time, 0)
                 continue
             }
             let silence = (context.quorum.time - last.time).inSeconds
-            guard let interval = last.interval else {
-                // The OSD's beacon interval is unknown, so its timer starts after one timeout, as under a new leader in Ceph.
-                if silence > timeout { lastBeacons[osd] = (context.quorum.time, 0) }
-                continue
-            }
-            guard silence > max(timeout, 2 * Double(interval)), service.policy.mayMarkDown(osd) else {
+            guard silence > max(timeout, 2 * Double(last.interval)), service.policy.mayMarkDown(osd) else {
                 continue
             }
             logIfKept(
@@ -137,5 +138,5 @@ package final class OSDTimeouts: OSDMapComponent {
 
     func forgetBeacon(of osd: Int32) { lastBeacons[osd] = nil }
 
-    func forgetBeacons() { lastBeacons = [:] }
+    func forgetBeacons() { (lastBeacons, leadingSince) = ([:], nil) }
 }
