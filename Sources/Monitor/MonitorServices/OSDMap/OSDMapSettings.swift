@@ -6,15 +6,17 @@ import CephPlacement
 package struct OSDMapSettings {
     let options: MonitorOptions
 
+    package init(options: MonitorOptions) { self.options = options }
+
     /// Values above 1 are percentages.
     private func ratio(_ value: Double) -> Float {
         let value = Float(value)
         return value > 1 ? value / 100 : value
     }
 
-    var fullRatio: Float { ratio(options.float(.mon_osd_full_ratio)) }
-    var backfillFullRatio: Float { ratio(options.float(.mon_osd_backfillfull_ratio)) }
-    var nearFullRatio: Float { ratio(options.float(.mon_osd_nearfull_ratio)) }
+    package var fullRatio: Float { ratio(options.float(.mon_osd_full_ratio)) }
+    package var backfillFullRatio: Float { ratio(options.float(.mon_osd_backfillfull_ratio)) }
+    package var nearFullRatio: Float { ratio(options.float(.mon_osd_nearfull_ratio)) }
 
     var health: OSDMap.HealthOptions {
         var health = OSDMap.HealthOptions()

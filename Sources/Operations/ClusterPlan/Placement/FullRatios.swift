@@ -1,5 +1,6 @@
 import CephCluster
 import CephPlacement
+import MonitorServices
 
 /// The full ratios that OSDs apply, which can be higher than those of the map.
 ///
@@ -10,13 +11,11 @@ struct FullRatios {
     let full: Double
 
     init(_ map: OSDMap, _ options: MonitorOptions) {
-        // In the next epoch, the monitor replaces a ratio of 0 with its option, which may be a percentage.
-        func lasting(_ ratio: Float, _ option: FloatOption) -> Double {
-            let initial = options.float(option)
-            return ratio > 0 ? Double(ratio) : initial > 1 ? initial / 100 : initial
-        }
-        nearFull = lasting(map.nearFullRatio, .mon_osd_nearfull_ratio)
-        backfillFull = max(lasting(map.backfillFullRatio, .mon_osd_backfillfull_ratio), nearFull)
-        full = max(lasting(map.fullRatio, .mon_osd_full_ratio), backfillFull)
+        // In the next epoch, the monitor replaces a ratio of 0 with its option.
+        func lasting(_ ratio: Float, or initial: Float) -> Double { Double(ratio > 0 ? ratio : initial) }
+        let settings = OSDMapSettings(options: options)
+        nearFull = lasting(map.nearFullRatio, or: settings.nearFullRatio)
+        backfillFull = max(lasting(map.backfillFullRatio, or: settings.backfillFullRatio), nearFull)
+        full = max(lasting(map.fullRatio, or: settings.fullRatio), backfillFull)
     }
 }
