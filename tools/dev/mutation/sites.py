@@ -16,7 +16,7 @@ AREAS = {
 NUMBER = "<N>"
 
 CONDITION = re.compile(r"\s*(?:if (.*?) \{|guard (.*?) else \{)")
-STATEMENT = re.compile(r"\s+(?:try )?[a-z][\w.?\[\]]*(?:\(.*\)| [-+&]*= .*[^\s,=(\[{])")
+STATEMENT = re.compile(r"\s+(?!\w+\(set\)|init\()(?:try )?[a-z][\w.?\[\]]*(?:\(.*\)| [-+&]*= .*[^\s,=(\[{])")
 DECLARATION = re.compile(r"\s*(?:@\w+ )*(?:[a-z]+ )*(func|init|var|subscript|deinit)\b.*[{(]$")
 BOUNDARIES = {" < ": " <= ", " <= ": " < ", " > ": " >= ", " >= ": " > "}
 # Log lines, injected bugs and the program's own assertions are not results.
@@ -67,22 +67,25 @@ def offset_changes(text: str) -> Iterator[tuple[str, str]]:
         yield f"1 becomes 0 in `{text.strip()}`", switched
 
 
+def indentation(line: str) -> int:
+    return len(line) - len(line.lstrip())
+
+
 def is_removable(lines: list[str], index: int) -> bool:
     """Whether a line is a whole statement, and neither initializes a value nor is the value of its block."""
     text, before, after = lines[index], lines[index - 1].strip(), lines[index + 1].strip()
     if not STATEMENT.fullmatch(text) or text.count("(") != text.count(")") or text.count("{") != text.count("}"):
         return False
-    indent = len(text) - len(text.lstrip())
-    if before.endswith((",", "(", "[", "=", "?", "guard", "if", "return")) or lines[index + 1][indent:][:1] in " .":
-        return after == "}" and before.endswith((")", "}"))
     is_assignment = re.match(r"\s+(\w+) = ", text)
     if is_assignment and any(re.search(rf"\b(let|var) {is_assignment[1]}: [^=]*$", line) for line in lines[max(index - 40, 0):index]):
         return False
+    if before.endswith((",", "(", "[", "=", "?", "guard", "if", "return")) or lines[index + 1][indentation(text):][:1] in " .":
+        return after == "}" and before.endswith((")", "}"))
     return not (before.endswith((":", "{", " in")) and after.startswith(("}", "case ", "default")))
 
 
 def in_initializer(lines: list[str], index: int) -> bool:
-    declarations = (DECLARATION.match(line) for line in reversed(lines[:index]))
+    declarations = (DECLARATION.match(line) for line in reversed(lines[:index]) if indentation(line) < indentation(lines[index]))
     return next((match[1] == "init" for match in declarations if match and match[1] != "var"), False)
 
 
