@@ -12,6 +12,8 @@ import Testing
     private static let signature = AuthSignatureFrame(signature: Array(repeating: 0, count: 32)).frame
     private static let request = AuthRequestFrame(
         method: .cephx, preferredModes: [.crc], payload: ByteBuffer())
+    private static let message = Frame(
+        tag: .message, first: ByteBuffer(repeating: 0, count: MessageHeader2.size))
 
     @discardableResult
     private func feed(_ wire: inout WireV2, _ frames: Frame...) throws -> [WireEvent] {
@@ -253,6 +255,30 @@ import Testing
             try takeFrames(&wire) == [
                 NumberFrame.frame(.identMissingFeatures, CephFeatures.msgAddr2.rawValue)
             ])
+    }
+
+    @Test func `a server's messages have the number in its acceptance as their source`() throws {
+        var wire = try openingClient(.new)
+        try feed(&wire, ServerIdentFrame(addresses: TestAddress.both(3300), offer: offer(.own)).frame)
+        let events = try feed(&wire, Self.message)
+        #expect(events.messages.map(\.header.source) == [EntityName(.osd, 3)])
+    }
+
+    @Test func `a server adopts the features and the number in a client's request`() throws {
+        var wire = try authenticatingServer()
+        try wire.answer(.done(AuthResult(entityName: ScriptedWire.name), reply: ByteBuffer()))
+        let ident = ClientIdentFrame(
+            addresses: TestAddress.both(6800), target: Self.monitor, offer: offer(.msgAddr2))
+        try feed(&wire, Self.signature, CompressionRequestFrame([]).frame, ident.frame)
+        try wire.answer(.accepted(SessionAcceptance()))
+        #expect(wire.features == .msgAddr2)
+        #expect(try feed(&wire, Self.message).messages.map(\.header.source) == [EntityName(.client, 3)])
+    }
+
+    @Test func `a client frees its auth session and transcript once the signatures are verified`() throws {
+        let wire = try negotiatingClient()
+        #expect(wire.clientSession == nil)
+        #expect(wire.transcript == nil)
     }
 
     // MARK: Frames

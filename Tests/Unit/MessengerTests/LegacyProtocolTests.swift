@@ -253,6 +253,28 @@ import Testing
         #expect(wire.output == greeting(TestAddress.v1(6801)))
     }
 
+    @Test func `a client that does not listen announces the host that the server sees, with its nonce`()
+        throws
+    {
+        var wire = WireV1(ScriptedWire.connecting(to: Self.monitor))
+        wire.start()
+        try ScriptedWire.feed(&wire, greeting(Self.monitor, TestAddress.v1(40000)))
+        #expect(wire.output == greeting(TestAddress.v1(0, nonce: 77)))
+    }
+
+    @Test func `a repeated connect message has the numbers and the lossy flag of the new opening`() throws {
+        var wire = try client()
+        try ScriptedWire.feed(&wire, reply(.retrySession))
+        var opening = try #require(wire.opening)
+        opening.connectSeq = 4
+        opening.isLossy = true
+        wire.output.clear()
+        try wire.open(opening)
+        let sent = V1Connect(from: &wire.output)
+        #expect(sent?.connectSeq == 4)
+        #expect(sent?.flags == 1)
+    }
+
     @Test func `a client refuses a server that reports another host`() {
         var wire = WireV1(ScriptedWire.connecting(to: Self.monitor))
         let other = EntityAddress(kind: .legacy, nonce: 0, socket: .ipv4(127, 0, 0, 9, port: 3301))

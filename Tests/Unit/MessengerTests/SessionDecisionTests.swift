@@ -105,4 +105,21 @@ import Testing
         #expect(source(of: forwarded) == EntityName(.osd, 4))
         #expect(source(of: ping(1)) == own)
     }
+
+    @Test func `a socket that breaks during a resend leaves all messages their order and numbers`() {
+        var session = MessengerSession()
+        for tid: UInt64 in 1...3 {
+            session.queue.append(OutgoingQueue.Item(.single(ping(tid)), size: 0, nil), priority: 127)
+            _ = session.next(isLossy: false)
+        }
+        session.interrupt()
+        _ = session.next(isLossy: false)
+        session.interrupt()
+        var headers: [MessageHeader] = []
+        while let sent = session.next(isLossy: false) {
+            headers.append(sent.item.message.encoded(.own, seq: sent.seq, source: EntityName(.mon, 0)).header)
+        }
+        #expect(headers.map(\.tid) == [1, 2, 3])
+        #expect(headers.map(\.seq) == [1, 2, 3])
+    }
 }
