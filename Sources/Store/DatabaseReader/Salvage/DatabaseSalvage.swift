@@ -9,6 +9,7 @@
 package final class DatabaseSalvage {
     private let memTable = MemTable()
     private var tables: [SalvagedTable] = []
+    private var hasUnlistedTables = false
     private var deletedRanges: [DeletedRange] = []
     private var found: [LostPart] = []
     /// Writes with lower sequence numbers may be missing from the logs.
@@ -80,6 +81,7 @@ package final class DatabaseSalvage {
                     number, newest: ForgottenTables.newestSequence(of: name, number, in: directory)),
                 let size = try directory.status(of: name)?.size
             else { continue }
+            hasUnlistedTables = true
             try readTable(
                 TableFile(
                     TableMeta(number: number, size: size), level: 0, name: name, directory: directory,
@@ -118,9 +120,12 @@ package final class DatabaseSalvage {
     private func readLogs(_ directory: OpenDirectory, _ names: [String], _ manifest: ManifestSalvage) throws {
         let logs = names.compactMap { name in FileNames.logNumber(name).map { (number: $0, name: name) } }
             .filter { manifest.needsLog($0.number) }.sorted { ($0.number, $0.name) < ($1.number, $1.name) }
-        var gaps = LogGaps()
+        // A corrupt MANIFEST, or one that lacks a table, does not know where the tables end.
+        let isCurrent = manifest.lost.isEmpty && !hasUnlistedTables
+        var gaps = LogGaps(flushed: isCurrent ? manifest.lastSequence : nil)
         for log in logs {
             let contents = try FileContents(directory, log.name)
+            gaps.begin(log: contents.file)
             try memTable.reserve(contents.bytes.count, for: contents.file)
             guard var salvage = LogSalvage(contents.bytes, number: log.number, file: contents.file) else {
                 continue
@@ -162,6 +167,14 @@ private struct LogGaps {
     private var lastSequence: UInt64?
     private(set) var lost: [LostPart] = []
     private(set) var oldestSafeSequence: UInt64 = 0
+    private let flushed: UInt64?
+    /// The log whose first batch comes next.
+    private var newLog: String?
+
+    /// - Parameter flushed: the last sequence number of the tables, if it is known.
+    init(flushed: UInt64?) { self.flushed = flushed }
+
+    mutating func begin(log file: String) { newLog = file }
 
     mutating func open(
         _ file: String, _ range: Range<Int>, _ reason: String?, _ bytes: UnsafeBufferPointer<UInt8>
@@ -177,8 +190,12 @@ private struct LogGaps {
             lastSequence = last
             gaps = []
         }
+        let skips = (lastSequence ?? flushed).map { first > $0 &+ 1 } ?? false
+        if let file = newLog.take(), gaps.isEmpty, skips {
+            gaps = [Gap(file: file, offset: 0, reason: "the previous log is deleted or truncated", keys: [])]
+        }
         let isWhole = lastSequence.map { first == $0 + 1 } ?? gaps.allSatisfy { $0.reason == nil }
-        guard !gaps.isEmpty, !isWhole else { return }
+        guard !gaps.isEmpty, skips || !isWhole else { return }
         oldestSafeSequence = first
         let count = lastSequence.flatMap { first > $0 ? first - $0 - 1 : nil }
         report(count.map { "\($0) changes are missing" } ?? "changes are missing")

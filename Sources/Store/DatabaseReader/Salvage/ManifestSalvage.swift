@@ -5,7 +5,7 @@ struct ManifestSalvage {
     private(set) var replaced: Set<UInt64> = []
     private(set) var nextFileNumber: UInt64 = 0
     /// The last sequence number that the MANIFEST records.
-    private var lastSequence: UInt64 = 0
+    private(set) var lastSequence: UInt64 = 0
     private(set) var lost: [LostPart] = []
     private var logNumber: UInt64 = 0
     private var previousLogNumber: UInt64 = 0
