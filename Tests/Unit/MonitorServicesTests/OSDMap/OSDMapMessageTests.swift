@@ -95,10 +95,10 @@ import Testing
     @Test func `under an established leader, an OSD that dies right after its boot gets one report timeout`()
         throws
     {
-        let world = try OSDCluster(osds: 3)
+        let world = try OSDCluster(osds: 0)
         try world.monitor.run("config set", ["who": "mon", "name": "mon_osd_report_timeout", "value": "30"])
-        try world.environment.advance(by: .seconds(100))
-        try #require(world.map.isDown(0))
+        try world.environment.advance(by: .seconds(40))
+        _ = try world.monitor.ask("osd new", ["uuid": .string("\(OSDCluster.uuid(0))")])
         try world.boot(0)
         try world.environment.advance(by: .seconds(25))
         #expect(world.map.isUp(0))
