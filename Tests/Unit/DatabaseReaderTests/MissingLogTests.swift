@@ -24,17 +24,20 @@ import Testing
         #expect(try store.salvage().result.mayBeOld(sequence: 50))
     }
 
-    @Test func `a table that the MANIFEST does not list can have the changes before the oldest log`() throws {
-        store.directory.write(HandMadeTable([HandMade.entry("a", 59, "x")]).bytes, to: "000100.ldb")
+    @Test(arguments: [(59, false), (40, true)] as [(UInt64, Bool)])
+    func `an unlisted table fills the gap between two logs only if it has those changes`(
+        newest: UInt64, isLoss: Bool
+    ) throws {
+        store.directory.write(HandMade.record(51, "a"), to: "000006.log")
+        store.directory.write(HandMadeTable([HandMade.entry("c", newest)]).bytes, to: "000100.ldb")
         store.directory.write(HandMade.record(60, "b"), to: "000101.log")
-        let (result, contents) = try store.salvage()
-        #expect(contents == ["a=x", "b=v"])
-        #expect(!result.mayBeOld(sequence: 59))
+        #expect(try store.salvage().result.mayBeOld(sequence: 51) == isLoss)
     }
 
-    @Test func `without a MANIFEST, the oldest log can begin anywhere`() throws {
+    @Test func `without a MANIFEST, an obsolete log is no sign of a loss`() throws {
         store.directory.remove(HandMadeStore.manifest)
+        store.directory.write(HandMade.record(20, "a"), to: "000003.log")
         store.directory.write(HandMade.record(60, "b"), to: "000006.log")
-        #expect(try !store.salvage().result.mayBeOld(sequence: 50))
+        #expect(try !store.salvage().result.mayBeOld(sequence: 0))
     }
 }

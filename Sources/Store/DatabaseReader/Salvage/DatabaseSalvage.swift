@@ -9,7 +9,8 @@
 package final class DatabaseSalvage {
     private let memTable = MemTable()
     private var tables: [SalvagedTable] = []
-    private var hasUnlistedTables = false
+    /// The last sequence number of the tables. Compactions drop the numbers, so it is unknown if the MANIFEST is corrupt.
+    private var flushed: UInt64?
     private var deletedRanges: [DeletedRange] = []
     private var found: [LostPart] = []
     /// Writes with lower sequence numbers may be missing from the logs.
@@ -29,6 +30,7 @@ package final class DatabaseSalvage {
         let names = try directory.names()
         let manifest = try ManifestSalvage(directory, names: names)
         manifest.lost.forEach(note)
+        flushed = manifest.lost.isEmpty ? manifest.lastSequence : nil
         try readTables(directory, names, manifest)
         try readLogs(directory, names, manifest)
         memTable.sort()
@@ -81,7 +83,7 @@ package final class DatabaseSalvage {
                     number, newest: ForgottenTables.newestSequence(of: name, number, in: directory)),
                 let size = try directory.status(of: name)?.size
             else { continue }
-            hasUnlistedTables = true
+            flushed = flushed.map { max($0, ForgottenTables.newestSequence(of: name, number, in: directory)) }
             try readTable(
                 TableFile(
                     TableMeta(number: number, size: size), level: 0, name: name, directory: directory,
@@ -120,9 +122,7 @@ package final class DatabaseSalvage {
     private func readLogs(_ directory: OpenDirectory, _ names: [String], _ manifest: ManifestSalvage) throws {
         let logs = names.compactMap { name in FileNames.logNumber(name).map { (number: $0, name: name) } }
             .filter { manifest.needsLog($0.number) }.sorted { ($0.number, $0.name) < ($1.number, $1.name) }
-        // A corrupt MANIFEST, or one that lacks a table, does not know where the tables end.
-        let isCurrent = manifest.lost.isEmpty && !hasUnlistedTables
-        var gaps = LogGaps(flushed: isCurrent ? manifest.lastSequence : nil)
+        var gaps = LogGaps(flushed: flushed)
         for log in logs {
             let contents = try FileContents(directory, log.name)
             gaps.begin(log: contents.file)
@@ -190,7 +190,7 @@ private struct LogGaps {
             lastSequence = last
             gaps = []
         }
-        let skips = (lastSequence ?? flushed).map { first > $0 &+ 1 } ?? false
+        let skips = flushed.map { first > max($0, lastSequence ?? 0) &+ 1 } ?? false
         if let file = newLog.take(), gaps.isEmpty, skips {
             gaps = [Gap(file: file, offset: 0, reason: "the previous log is deleted or truncated", keys: [])]
         }
