@@ -24,14 +24,14 @@ import Testing
         #expect(try store.salvage().result.mayBeOld(sequence: 50))
     }
 
-    @Test(arguments: [(59, false), (40, true)] as [(UInt64, Bool)])
-    func `an unlisted table fills the gap between two logs only if it has those changes`(
-        newest: UInt64, isLoss: Bool
-    ) throws {
+    @Test(arguments: [59, 0] as [UInt64])
+    func `an unlisted table may fill a gap, even if a compaction has dropped its numbers`(newest: UInt64)
+        throws
+    {
         store.directory.write(HandMade.record(51, "a"), to: "000006.log")
         store.directory.write(HandMadeTable([HandMade.entry("c", newest)]).bytes, to: "000100.ldb")
         store.directory.write(HandMade.record(60, "b"), to: "000101.log")
-        #expect(try store.salvage().result.mayBeOld(sequence: 51) == isLoss)
+        #expect(try !store.salvage().result.mayBeOld(sequence: 51))
     }
 
     @Test func `without a MANIFEST, an obsolete log is no sign of a loss`() throws {

@@ -9,7 +9,7 @@
 package final class DatabaseSalvage {
     private let memTable = MemTable()
     private var tables: [SalvagedTable] = []
-    /// The last sequence number of the tables. Compactions drop the numbers, so it is unknown if the MANIFEST is corrupt.
+    /// The last sequence number of the tables. Compactions drop these numbers, so only an intact, current MANIFEST knows it.
     private var flushed: UInt64?
     private var deletedRanges: [DeletedRange] = []
     private var found: [LostPart] = []
@@ -83,7 +83,7 @@ package final class DatabaseSalvage {
                     number, newest: ForgottenTables.newestSequence(of: name, number, in: directory)),
                 let size = try directory.status(of: name)?.size
             else { continue }
-            flushed = flushed.map { max($0, ForgottenTables.newestSequence(of: name, number, in: directory)) }
+            flushed = nil
             try readTable(
                 TableFile(
                     TableMeta(number: number, size: size), level: 0, name: name, directory: directory,
