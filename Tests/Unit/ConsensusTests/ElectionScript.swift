@@ -12,8 +12,7 @@ final class ElectionScript: ConsensusEnvironment, ConsensusDelegate {
     private let name: String
     private let options: [String: String]
     private var initialMap = MonMap()
-    private var timers: [(id: UInt64, due: Duration, action: () -> Void)] = []
-    private var lastTimer: UInt64 = 0
+    private let clock = ScriptClock()
     private var heldWrites: [() -> Void] = []
     private var holdsWrites = false
 
@@ -66,20 +65,12 @@ final class ElectionScript: ConsensusEnvironment, ConsensusDelegate {
 
     // MARK: Time and disk
 
-    func run(ms milliseconds: Int) {
-        let end = monotonicTime + .milliseconds(milliseconds)
-        while let next = timers.indices.min(by: { timers[$0].due < timers[$1].due }), timers[next].due <= end
-        {
-            monotonicTime = max(monotonicTime, timers[next].due)
-            timers.remove(at: next).action()
-        }
-        monotonicTime = end
-    }
+    func run(ms milliseconds: Int) { clock.run(for: .milliseconds(milliseconds)) }
 
     /// Advances the clock without running timers, as if the process were suspended.
-    func suspend(ms milliseconds: Int) { monotonicTime += .milliseconds(milliseconds) }
+    func suspend(ms milliseconds: Int) { clock.skip(.milliseconds(milliseconds)) }
 
-    var hasTimers: Bool { !timers.isEmpty }
+    var hasTimers: Bool { clock.hasTimers }
 
     /// Keeps all further writes in progress until ``finishWrites()``.
     func holdWrites() { holdsWrites = true }
@@ -240,19 +231,17 @@ final class ElectionScript: ConsensusEnvironment, ConsensusDelegate {
 
     // MARK: Environment
 
-    private(set) var monotonicTime = Duration.seconds(100)
+    var monotonicTime: Duration { clock.time }
     var diskActivity = DiskActivity()
     var probedDisk: DiskActivity?
     var now: UTime { UTime(seconds: 1_700_000_000).advanced(by: monotonicTime + clockOffset) }
     var store: any KeyValueReader { memory }
 
     func schedule(after delay: Duration, _ action: @escaping () -> Void) -> TimerID {
-        lastTimer += 1
-        timers.append((lastTimer, monotonicTime + delay, action))
-        return TimerID(lastTimer)
+        clock.schedule(after: delay, action)
     }
 
-    func cancel(_ timer: TimerID) { timers.removeAll { $0.id == timer.rawValue } }
+    func cancel(_ timer: TimerID) { clock.cancel(timer) }
     func randomBytes(_ count: Int) -> [UInt8] { Array(repeating: 7, count: count) }
     func dataStatistics() -> DataStats { DataStats() }
     func probeDisk() -> DiskActivity? { probedDisk }

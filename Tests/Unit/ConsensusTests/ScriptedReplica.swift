@@ -55,11 +55,9 @@ final class ScriptedReplica: ConsensusEnvironment, ConsensusDelegate {
     private(set) var failures: [String] = []
     private(set) var storeChange: StoreChange?
     private(set) var moves: [EntityAddressVector] = []
-    private(set) var monotonicTime = Duration.seconds(100)
     private var history: [any CephMessage] = []
     private var trace: [String] = []
-    private var timers: [(id: UInt64, due: Duration, action: () -> Void)] = []
-    private var lastTimer: UInt64 = 0
+    private let clock = ScriptClock()
 
     /// Loads a member without starting it.
     /// - Parameter log: the committed versions in its store. Version 3 has set `test/key` to "3".
@@ -118,15 +116,7 @@ final class ScriptedReplica: ConsensusEnvironment, ConsensusDelegate {
 
     // MARK: Time and messages
 
-    func run(_ duration: Duration = .zero) {
-        let end = monotonicTime + duration
-        while let next = timers.indices.min(by: { timers[$0].due < timers[$1].due }), timers[next].due <= end
-        {
-            monotonicTime = timers[next].due
-            timers.remove(at: next).action()
-        }
-        monotonicTime = end
-    }
+    func run(_ duration: Duration = .zero) { clock.run(for: duration) }
 
     func receive(_ body: any CephMessage, from hosts: Int...) {
         for host in hosts {
@@ -273,7 +263,9 @@ final class ScriptedReplica: ConsensusEnvironment, ConsensusDelegate {
     let encodedFeatureMap = ByteBuffer(string: "features")
 
     func turn(_ body: () -> Void) { body() }
-    func atEndOfTurn(_ phase: TurnPhase, _ action: @escaping () -> Void) { later(.zero, action) }
+    func atEndOfTurn(_ phase: TurnPhase, _ action: @escaping () -> Void) {
+        clock.schedule(after: .zero, action)
+    }
     func changes(in value: consuming StoreTransaction) -> StoreTransaction { value }
     func didCommit(_ changes: CommittedChanges) -> RefreshResult {
         refreshed.append(changes.prefixes)
@@ -293,20 +285,15 @@ final class ScriptedReplica: ConsensusEnvironment, ConsensusDelegate {
 
     // MARK: Environment
 
+    var monotonicTime: Duration { clock.time }
     var now: UTime { UTime(seconds: 1_700_000_000).advanced(by: monotonicTime) }
     var store: any KeyValueReader { reader }
 
-    private func later(_ delay: Duration, _ action: @escaping () -> Void) {
-        lastTimer += 1
-        timers.append((lastTimer, monotonicTime + delay, action))
-    }
-
     func schedule(after delay: Duration, _ action: @escaping () -> Void) -> TimerID {
-        later(delay, action)
-        return TimerID(lastTimer)
+        clock.schedule(after: delay, action)
     }
 
-    func cancel(_ timer: TimerID) { timers.removeAll { $0.id == timer.rawValue } }
+    func cancel(_ timer: TimerID) { clock.cancel(timer) }
     func randomBytes(_ count: Int) -> [UInt8] { Array(repeating: 7, count: count) }
     func dataStatistics() -> DataStats { DataStats() }
     func restart(for change: StoreChange) { storeChange = change }
@@ -319,20 +306,20 @@ final class ScriptedReplica: ConsensusEnvironment, ConsensusDelegate {
 
     func submit(_ transaction: StoreTransaction, sync: Bool, completion: @escaping (StoreError?) -> Void) {
         writes.append((transaction, sync))
-        later(writeTime) { [self] in
+        clock.schedule(after: writeTime) { [self] in
             if writeError == nil { #expect(throws: Never.self) { try memory.apply(transaction) } }
             completion(writeError)
         }
     }
 
     func compact(prefixes: [String]?, completion: @escaping (StoreError?) -> Void) {
-        later(writeTime) { [self] in completion(writeError) }
+        clock.schedule(after: writeTime) { [self] in completion(writeError) }
     }
 
     func compute<Result: Sendable>(
         _ work: @escaping @Sendable () -> Result, completion: @escaping (Result) -> Void
     ) {
-        later(readTime) { completion(work()) }
+        clock.schedule(after: readTime) { completion(work()) }
     }
 
     func send(_ message: MessageEnvelope, toMonitor addresses: EntityAddressVector) {
@@ -346,6 +333,6 @@ final class ScriptedReplica: ConsensusEnvironment, ConsensusDelegate {
     }
 
     func probe(_ addresses: EntityAddressVector, completion: @escaping (PeerReachability) -> Void) {
-        later(.zero) { completion(.unknown) }
+        clock.schedule(after: .zero) { completion(.unknown) }
     }
 }

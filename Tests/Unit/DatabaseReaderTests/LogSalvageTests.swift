@@ -25,7 +25,8 @@ import Testing
         return bytes
     }
 
-    private func parts(_ pieces: [[UInt8]], number: UInt64? = nil) throws -> String {
+    /// One text for each part that a salvage finds in a log of these pieces.
+    static func describeParts(_ pieces: [[UInt8]], number: UInt64?) throws -> [String] {
         var parts: [String] = []
         try pieces.flatMap(\.self).withUnsafeBufferPointer { bytes in
             var salvage = LogSalvage(bytes, number: number, file: "log")
@@ -37,7 +38,11 @@ import Testing
                 }
             }
         }
-        return parts.joined(separator: ", ")
+        return parts
+    }
+
+    private func parts(_ pieces: [[UInt8]], number: UInt64? = nil) throws -> String {
+        try Self.describeParts(pieces, number: number).joined(separator: ", ")
     }
 
     @Test(arguments: [

@@ -12,18 +12,7 @@ import Testing
     private func corruptHeader(length: UInt8) -> [UInt8] { [9, 9, 9, 9, length, 0, 1] }
 
     private func parts(_ pieces: [UInt8]..., number: UInt64? = 7) throws -> [String] {
-        var parts: [String] = []
-        try pieces.flatMap(\.self).withUnsafeBufferPointer { bytes in
-            var salvage = LogSalvage(bytes, number: number, file: "log")
-            try salvage?.forEachPart { part, offset in
-                switch part {
-                case .record(let record): parts.append("\(record.count) bytes at \(offset)")
-                case .corruption(let range, _): parts.append("corrupt \(range)")
-                case .unwritten(let range): parts.append("unwritten \(range)")
-                }
-            }
-        }
-        return parts
+        try LogSalvageTests.describeParts(pieces, number: number)
     }
 
     @Test func `a few zeros between two records are not padding`() throws {

@@ -14,50 +14,6 @@ import Testing
 /// All services of a new cluster, in a quorum that the test describes. Effects are only recorded, and nothing ticks or
 /// commits until the test asks for it.
 final class ServiceBench {
-    /// The monitor's views, as plain values that a test may change.
-    final class Member: MonitorSettings, QuorumView, SessionsView, MonitorObservations {
-        private let environment: SteppedEnvironment
-        let name = "a"
-        var monmap: MonMap
-        let options: MonitorOptions
-        let tunables: MonitorTunables
-        var terms: QuorumTerms
-        var state = MemberState.initializing
-        let rank = 0
-        let leader = 0
-        var members: Set = [0]
-        let epoch: UInt32 = 2
-        let since: Duration
-        var inOrder: [Session] = []
-        var isOutForTooLong = false
-        var memberChecks = HealthCheckMap()
-        var leaderChecks = HealthCheckMap()
-        var separated: [(Int32, Int32)] = []
-
-        init(like monitor: StubMonitor) {
-            environment = monitor.steppedEnvironment
-            monmap = monitor.monmap
-            options = monitor.options
-            tunables = monitor.tunables
-            terms = monitor.member.terms
-            since = monitor.member.since
-        }
-
-        var version: ProgramVersion { .typical(of: release) }
-        var time: Duration { environment.monotonicTime - since }
-        var agreedTime: UTime? { environment.now }
-        var unsentBytes: Int { 0 }
-        var combinedFeatureMap: FeatureMap { FeatureMap() }
-
-        subscript(connection: ConnectionID) -> Session? { inOrder.last { $0.connection == connection } }
-        func silence(of connection: ConnectionID) -> Duration? { nil }
-        func fault(of name: String) -> QuorumFault? { nil }
-        func separatedPairs(without down: Set<Int32>) -> [(Int32, Int32)] { separated }
-        func rank(of session: Session) -> Int? { nil }
-        func dumpStatus(to formatter: inout CephFormatter) {}
-        func hasFault(_ fault: InjectedFault) -> Bool { false }
-    }
-
     /// Collects proposals and waiters, in place of Paxos.
     final class Channel: ProposalChannel {
         let state = Paxos.State.active
@@ -74,7 +30,7 @@ final class ServiceBench {
     }
 
     let environment: SteppedEnvironment
-    let member: Member
+    let member: SoleMember
     let paxos = Channel()
     var effects: [ServiceEffect] = []
     private(set) lazy var context = ServiceContext(
@@ -96,7 +52,7 @@ final class ServiceBench {
         try prepare(monitor)
         monitor.shutDown()
         self.environment = environment
-        member = Member(like: monitor)
+        member = try SoleMember(environment, options: monitor.options)
         try services.load()
         member.state = .leader
         services.activate()

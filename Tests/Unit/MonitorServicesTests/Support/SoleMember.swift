@@ -6,7 +6,7 @@ import TestClusters
 @testable import Consensus
 @testable import MonitorServices
 
-/// The views of a monitor that is alone in its quorum, as plain values that a test may change.
+/// The views of a monitor that starts alone in its quorum, as plain values that a test may change.
 final class SoleMember: MonitorSettings, QuorumView {
     private let environment: SteppedEnvironment
     let name = "a"
@@ -16,10 +16,15 @@ final class SoleMember: MonitorSettings, QuorumView {
     var state = MemberState.initializing
     let rank = 0
     let leader = 0
-    let members: Set = [0]
+    var members: Set = [0]
     var epoch: UInt32 = 2
     let since: Duration
     var inOrder: [Session] = []
+    var isOutForTooLong = false
+    var leaderChecks = HealthCheckMap()
+    var separated: [(Int32, Int32)] = []
+    /// Overrides the terms of the monmap's release.
+    private var chosenTerms: QuorumTerms?
 
     init(_ environment: SteppedEnvironment, options: MonitorOptions) throws {
         self.environment = environment
@@ -34,14 +39,17 @@ final class SoleMember: MonitorSettings, QuorumView {
     var time: Duration { environment.monotonicTime - since }
     var agreedTime: UTime? { environment.now }
     var terms: QuorumTerms {
-        QuorumTerms(
-            features: .all(of: release), monFeatures: .supported(by: release), release: release,
-            newestRelease: .newest)
+        get {
+            chosenTerms
+                ?? QuorumTerms(
+                    features: .all(of: release), monFeatures: .supported(by: release), release: release,
+                    newestRelease: .newest)
+        }
+        set { chosenTerms = newValue }
     }
 }
 
 extension SoleMember: SessionsView {
-    var isOutForTooLong: Bool { false }
     var unsentBytes: Int { environment.unsentBytes }
     var combinedFeatureMap: FeatureMap {
         inOrder.reduce(into: FeatureMap()) { $0.add($1.name.type, $1.features) }
@@ -53,10 +61,9 @@ extension SoleMember: SessionsView {
 
 extension SoleMember: MonitorObservations {
     var memberChecks: HealthCheckMap { HealthCheckMap() }
-    var leaderChecks: HealthCheckMap { HealthCheckMap() }
 
     func fault(of name: String) -> QuorumFault? { nil }
-    func separatedPairs(without down: Set<Int32>) -> [(Int32, Int32)] { [] }
+    func separatedPairs(without down: Set<Int32>) -> [(Int32, Int32)] { separated }
     func rank(of session: Session) -> Int? { nil }
     func dumpStatus(to formatter: inout CephFormatter) {}
     func hasFault(_ fault: InjectedFault) -> Bool { false }
