@@ -60,7 +60,7 @@ struct RealDaemonsTests {
         try cluster.wait(["mgr", "stat", "-f", "json"]) { $0.contains("\"num_standby\":1") }
         cluster.killDaemon("osd.2")
         try cluster.wait(["osd", "stat", "-f", "json"]) { $0.contains("\"num_up_osds\":2") }
-        try cluster.wait(["health", "detail"]) { $0.contains("osd.2 (root=default,host=") }
+        #expect(try cluster.ceph("health", "detail").text.contains("osd.2 (root=default,host="))
         #expect(try cluster.ceph("config", "set", "mon", "mon_osd_down_out_interval", "5").status == 0)
         try cluster.wait(["osd", "stat", "-f", "json"]) { $0.contains("\"num_in_osds\":2") }
         try cluster.startDaemon("osd.2")
