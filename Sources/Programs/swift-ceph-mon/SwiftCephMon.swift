@@ -22,7 +22,11 @@ struct SwiftCephMon {
                 _exit(status)
             }
             // `dispatchMain` would exit this thread, for which a static program first sorts all its unwind tables.
-            while true { pause() }
+            while true {
+                sleep(5)
+                // Without this, resident memory stays at its highest peak. ceph-mon does the same at each tick.
+                TCMallocHeap().releaseFreeMemory()
+            }
         }
     }
 }

@@ -44,6 +44,19 @@ struct DaemonTests {
         #expect(try original.ceph("auth", "get-key", "client.one").status == 0)
     }
 
+    @Test func `a monitor returns the memory of a large request to the system by itself`() throws {
+        let cluster = try OwnCluster()
+        let size = 48 << 20
+        let input = cluster.directory.url.appendingPathComponent("input")
+        try Data(count: size).write(to: input)
+        #expect(try cluster.ceph("fsid", "-i", input.path).status == 0)
+        try waitUntil("tcmalloc has released the request's pages", seconds: 30, every: 1) {
+            let heap = try cluster.ceph("tell", "mon.a", "heap", "stats").text
+            let released = try #require(heap.firstMatch(of: /(\d+) \(.*\) Bytes released to OS/))
+            return try #require(Int(released.1)) >= size
+        }
+    }
+
     @Test func `a monitor accepts ceph tell commands and reports its status`() throws {
         let cluster = try OwnCluster()
         #expect(try cluster.ceph("tell", "mon.a", "version").text.contains("\"version\": \"16.2.15\""))
