@@ -24,7 +24,7 @@ struct SwiftCephMon {
             // `dispatchMain` would exit this thread, for which a static program first sorts all its unwind tables.
             while true {
                 sleep(5)
-                // Without this, resident memory stays at its highest peak. ceph-mon does the same at each tick.
+                // Otherwise resident memory stays at its peak. ceph-mon does this when it tunes its caches.
                 TCMallocHeap().releaseFreeMemory()
             }
         }
