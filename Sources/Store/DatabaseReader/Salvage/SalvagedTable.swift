@@ -21,7 +21,10 @@ final class SalvagedTable {
         } catch let error as DatabaseReaderError where error.kind != .unsupported {
             commonSequence = 0
             let contents = try FileContents(directory, table.name)
-            let scans = Self.decoders(of: table, file).compactMap { decoder in
+            let decoders = Self.decoders(of: table, file)
+            // With the wrong checksum, a scan tries every offset of the file.
+            let recognized = decoders.first { TableScan.recognizes(contents.bytes, $0) }
+            let scans = (recognized.map { [$0] } ?? decoders).compactMap { decoder in
                 TableScan(contents.bytes, decoder).map { (scan: $0, decoder: decoder) }
             }
             let best = scans.max { $0.scan.blocks.count < $1.scan.blocks.count }
@@ -49,7 +52,8 @@ final class SalvagedTable {
         guard !table.name.hasSuffix(".ldb") else {
             return [BlockDecoder(verifyChecksums: true, file: file.displayName)]
         }
-        return [BlockChecksum.Kind.crc32c, .xxh3, .xxHash64].map {
+        // CRC-32C comes last, because it is searched for byte by byte.
+        return [BlockChecksum.Kind.xxh3, .xxHash64, .crc32c].map {
             BlockDecoder(
                 verifyChecksums: true, file: file.displayName, checksum: BlockChecksum(kind: $0, context: 0),
                 hasSizes: true)

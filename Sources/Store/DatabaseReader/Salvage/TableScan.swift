@@ -18,10 +18,14 @@ struct TableScan {
     private(set) var lost: [Range<Int>] = []
 
     init?(_ bytes: UnsafeBufferPointer<UInt8>, _ decoder: BlockDecoder) {
+        self.init(preparing: bytes, decoder)
+        run()
+    }
+
+    private init?(preparing bytes: UnsafeBufferPointer<UInt8>, _ decoder: BlockDecoder) {
         guard let start = bytes.baseAddress else { return nil }
         (self.bytes, self.start, self.decoder) = (bytes, start, decoder)
         allowance = max(256 << 20, bytes.count.multipliedReportingOverflow(by: 16).partialValue)
-        run()
     }
 
     private mutating func run() {
@@ -47,10 +51,17 @@ struct TableScan {
         }
     }
 
+    /// Whether the table's first block is intact according to this decoder.
+    static func recognizes(_ bytes: UnsafeBufferPointer<UInt8>, _ decoder: BlockDecoder) -> Bool {
+        var scan = TableScan(preparing: bytes, decoder)
+        return scan?.blockSize(at: 0) != nil
+    }
+
     /// Returns the size of the block that begins at `offset`, or nil if none does.
     private mutating func blockSize(at offset: Int) -> Int? {
         let space = min(bytes.count - offset - BlockHandle.trailerSize, Self.largestBlock, allowance)
         guard space >= 4 else { return nil }
+        if let size = snappySize(at: offset, space) { return size }
         guard decoder.checksum.kind == .crc32c, decoder.checksum.context == 0 else {
             return plainSize(at: offset, space)
         }
@@ -70,6 +81,17 @@ struct TableScan {
             return size
         }
         return nil
+    }
+
+    /// Finds the size of a Snappy block by following its elements.
+    private mutating func snappySize(at offset: Int, _ space: Int) -> Int? {
+        let block = start + offset
+        let (size, isComplete) = SnappyStream.extent(at: block, within: space)
+        allowance -= size
+        guard isComplete, size >= 4, Compression(block[size]) == .snappy,
+            decoder.checksum.compute(block, size + 1, at: offset) == loadFixed32(block + size + 1)
+        else { return nil }
+        return size
     }
 
     /// Finds a block's size when the checksum cannot be computed incrementally. This follows the entries to
