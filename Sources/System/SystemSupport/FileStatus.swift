@@ -52,6 +52,10 @@ package struct FileStatus: Sendable {
     package var size: Int { max(0, Int(status.st_size)) }
     /// The read, write and execute permissions.
     package var mode: UInt32 { status.st_mode & 0o777 }
+    /// The permissions with the set-group-ID and sticky bits, which matter for a directory.
+    package var directoryMode: UInt32 { status.st_mode & 0o3777 }
+    /// The space that the file takes on its disk.
+    package var allocatedBytes: UInt64 { UInt64(clamping: status.st_blocks) &* 512 }
     package var owner: FileOwner { FileOwner(user: status.st_uid, group: status.st_gid) }
     /// The number of hard links; 0 for an open file that was deleted.
     package var linkCount: Int { Int(clamping: status.st_nlink) }

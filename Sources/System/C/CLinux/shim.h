@@ -24,3 +24,8 @@ int __nss_configure_lookup(const char *database, const char *sources);
 /// glibc has these system calls, but no header for them (capget(2)).
 int capget(cap_user_header_t header, cap_user_data_t data);
 int capset(cap_user_header_t header, const struct __user_cap_data_struct *data);
+
+// statfs, getxattr, and the extents of a file
+#include <linux/fiemap.h>
+#include <sys/vfs.h>
+#include <sys/xattr.h>
