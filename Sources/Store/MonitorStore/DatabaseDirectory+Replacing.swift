@@ -33,6 +33,8 @@ extension DatabaseDirectory {
             own.identity.device == (try? FileStatus(of: parent).identity.device),
             access(parent.cephCString, W_OK) == 0, let names = try? names(path)
         else { return false }
+        // The new directory would lack the access control list, which may be what admits the monitor's user.
+        guard getxattr(path.cephCString, "system.posix_acl_access", nil, 0) < 0 else { return false }
         // A bind mount has its parent's device. The kernel compares the two mounts before it refuses to rename a dot.
         guard rename("\(path)/.".cephCString, "\(parent)/.".cephCString) != 0, Errno.last != .improperLink
         else {

@@ -8,11 +8,18 @@ import SystemSupport
 /// that belongs to root.
 package struct StoreAccess {
     private let directory: FileStatus
+    private let fileOwner: FileOwner
     private let fileMode: UInt32
 
     package init(ofDatabase path: String) throws {
         directory = try translated { try FileStatus(of: path) }
         fileMode = (try? FileStatus(of: "\(path)/CURRENT").mode) ?? directory.mode & 0o644
+        // Root's ownership says nothing about the monitor's user: any tool that root has run leaves such files.
+        let names =
+            ["CURRENT", "LOCK"] + DatabaseDirectory.readableNames(path).filter(DatabaseDirectory.isData)
+        let owners = names.compactMap { try? FileStatus(notFollowing: "\(path)/\($0)").owner }
+        let candidates = owners + [directory.owner]
+        fileOwner = candidates.first { $0.user != 0 } ?? candidates.first { $0.group != 0 } ?? directory.owner
     }
 
     /// Makes this thread, and the threads that it starts, create files with the store's owner and modes. Root keeps its access.
@@ -20,7 +27,7 @@ package struct StoreAccess {
     /// The engines create files at any time, so a change of owner at the end would not cover a command that is killed.
     package func adoptForNewFiles() {
         umask(~(fileMode | directory.mode & 0o111) & 0o077)
-        Self.createFiles(as: directory.owner)
+        Self.createFiles(as: fileOwner)
     }
 
     /// Writes to an open file as the process's own user, and syncs it. Only root may use the blocks that ext4 reserves, into which
@@ -56,16 +63,16 @@ package struct StoreAccess {
                 guard let file = try? OpenFile(notFollowing: name, in: database.raw),
                     try file.status().isRegularFile
                 else { continue }
-                try Self.set(directory.owner, fileMode, of: file)
+                try Self.set(fileOwner, fileMode, of: file)
             }
-            try Self.set(directory.owner, directory.mode, of: database)
+            try Self.set(directory.owner, directory.directoryMode, of: database)
         }
     }
 
     /// Gives one file of a database this owner and mode, durably.
     func apply(toFile path: String) throws(SystemError) {
         let file = try OpenFile(notFollowing: path)
-        try Self.set(directory.owner, fileMode, of: file)
+        try Self.set(fileOwner, fileMode, of: file)
         try file.sync()
     }
 
@@ -75,7 +82,7 @@ package struct StoreAccess {
         try? FileSystem.remove(temporary)
         defer { try? FileSystem.remove(temporary) }
         let file = try OpenFile(creating: temporary, mode: 0o600)
-        try Self.set(directory.owner, mode ?? fileMode, of: file)
+        try Self.set(fileOwner, mode ?? fileMode, of: file)
         try Self.fill(file) { () throws(SystemError) in try file.write(bytes) }
         try FileSystem.rename(temporary, to: path)
         try FileSystem.syncDirectory(FileSystem.parent(of: path))
@@ -88,7 +95,8 @@ package struct StoreAccess {
         try translated {
             let status = try FileStatus(of: original)
             let isOpen = !isOutermost || FileSystem.isReadableByOthers(original)
-            try set(status.owner, isOpen ? status.mode : status.mode & 0o770, of: OpenFile(reading: copy))
+            let mode = status.isDirectory ? status.directoryMode : status.mode
+            try set(status.owner, isOpen ? mode : mode & ~0o007, of: OpenFile(reading: copy))
         }
     }
 
