@@ -374,7 +374,8 @@ let package = Package(
         .testTarget(
             name: "MonstoreToolTests",
             dependencies: [
-                "CephCluster", "CephEncoding", "DamagedStores", "MonitorStore", "SeededRandom",
+                "CephCluster", "CephEncoding", "DamagedStores", "DatabaseReader", "MonitorStore",
+                "SeededRandom",
                 "StoreAnalysis", "SystemSupport", "TestSupport", "monstore-tool", nio,
             ], path: "Tests/Integration/MonstoreToolTests"),
         .testTarget(

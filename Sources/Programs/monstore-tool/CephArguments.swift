@@ -96,6 +96,7 @@ struct CephArguments {
                     throw ValidationError(
                         "\(word): unsupported LevelDB or RocksDB option, or invalid value")
                 }
+                store.givenOptions.append((name, given))
                 return true
             }
             guard given != nil || beforePath, !Self.own.contains(name),
@@ -129,10 +130,25 @@ struct StoreSettings {
     /// `--archive-key`: the key file for an encrypted archive.
     var archiveKey: String?
     /// `--leveldb_…`, `--rocksdb_…`
-    var options = StoreOptions()
+    var givenOptions: [(name: String, value: String)] = []
+    /// The database options, including the given ones.
+    var options = StoreOptions(rewriting: nil)
     /// `--mon-keyvaluedb`: the engine of new stores. Nil leaves the choice to the command.
     var engineOfNew: StoreEngine?
     /// Ceph's general options, which override `ceph.conf`. Most concern logging and daemons, and have no
     /// effect on this tool.
     var general: [(name: String, value: String)] = []
+
+    /// The options for a compaction by the engine.
+    var compactionOptions: StoreOptions {
+        var options = options
+        options.rocksdb.rewritesLastLevel = true
+        return options
+    }
+
+    /// Takes the compression from a database, unless the given options choose one.
+    mutating func adoptCompression(of database: String) {
+        options = StoreOptions(rewriting: database)
+        for (name, value) in givenOptions { _ = options.set(name, to: value) }
+    }
 }

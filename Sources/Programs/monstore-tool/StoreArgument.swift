@@ -95,9 +95,9 @@ struct StoreArgument: ParsableArguments {
     }
 
     /// Opens and locks the store for writing.
-    func openForWriting() throws -> any DatabaseStore {
+    func openForWriting(options: StoreOptions = StoreSettings.shared.options) throws -> any DatabaseStore {
         try releaseReserve(for: 128 << 20)
-        return try directory.open(options: StoreSettings.shared.options)
+        return try directory.open(options: options)
     }
 
     /// Returns the files of the database, backup or archive.

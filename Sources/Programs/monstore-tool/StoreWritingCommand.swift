@@ -11,11 +11,6 @@ extension StoreWritingCommand {
         // The command itself explains a path that is not a store, or creates the store.
         guard let database = try? store.directory.database else { return }
         try? StoreAccess(ofDatabase: database).adoptForNewFiles()
-        // Without compression, a compaction would make the store of a swift-ceph-mon larger.
-        if StoreSettings.shared.options.rocksdb.settings == RocksDBOptions().settings,
-            DatabaseDirectory.usesSnappy(database)
-        {
-            StoreSettings.shared.options.rocksdb.settings += ",compression=kSnappyCompression"
-        }
+        StoreSettings.shared.adoptCompression(of: database)
     }
 }

@@ -14,7 +14,9 @@ enum ForgottenTables {
         return try directory.names().sorted().first { name in
             // Obsolete tables may still exist, but they contain no newer sequence numbers.
             guard let number = FileNames.tableNumber(name), !known.contains(name) else { return false }
-            return newestSequence(of: name, number, in: directory) > last
+            guard let newest = newestSequence(of: name, number, in: directory) else { return false }
+            // The entries of a copy all have the number 0.
+            return newest > last || known.isEmpty && last == 0
         }
     }
 
@@ -28,20 +30,20 @@ enum ForgottenTables {
         )
     }
 
-    /// Returns the highest sequence number in a table, or 0 if no entry can be read.
-    static func newestSequence(of name: String, _ number: UInt64, in directory: OpenDirectory) -> UInt64 {
+    /// Returns the highest sequence number in a table, or nil if no entry can be read.
+    static func newestSequence(of name: String, _ number: UInt64, in directory: OpenDirectory) -> UInt64? {
         guard let size = try? directory.status(of: name)?.size,
             let table = try? SalvagedTable(
                 TableFile(
                     TableMeta(number: number, size: size), level: 0, name: name, directory: directory,
                     held: nil),
                 in: directory)
-        else { return 0 }
-        var newest: UInt64 = 0
+        else { return nil }
+        var newest: UInt64?
         let cursor = SalvagedTableCursor(table) { _ in }
         cursor.seekToFirst()
         while cursor.isValid {
-            newest = max(newest, cursor.key.trailer >> 8)
+            newest = max(newest ?? 0, cursor.key.trailer >> 8)
             cursor.next()
         }
         return newest

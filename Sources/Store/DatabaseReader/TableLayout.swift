@@ -16,6 +16,7 @@ struct TableLayout {
     var commonSequence: UInt64 = 0
     /// The block with ranges of deleted keys.
     var deletedRanges: BlockHandle?
+    var compression = TableCompression()
 
     private enum MetaBlock {
         static let properties = "rocksdb.properties"
@@ -26,6 +27,8 @@ struct TableLayout {
     }
 
     private enum Property {
+        static let compression = "rocksdb.compression"
+        static let compressionOptions = "rocksdb.compression_options"
         static let indexType = "rocksdb.block.based.table.index.type"
         static let indexHasUserKeys = "rocksdb.index.key.is.user.key"
         static let indexHasShortHandles = "rocksdb.index.value.is.delta.encoded"
@@ -76,6 +79,9 @@ struct TableLayout {
             guard let start = value.baseAddress else { return }
             var reader = ByteReader(start, count: value.count)
             switch name {
+            case Property.compression: compression.name = String(decoding: value, as: UTF8.self)
+            case Property.compressionOptions:
+                compression.read(options: String(decoding: value, as: UTF8.self))
             case Property.indexType: indexType = reader.fixed32() ?? 0
             case Property.indexHasUserKeys: form.hasInternalKeys = (reader.varint64() ?? 0) == 0
             case Property.indexHasShortHandles: form.hasShortHandles = (reader.varint64() ?? 0) != 0

@@ -20,6 +20,9 @@ package enum DatabaseRewrite {
         case noSpace
     }
 
+    /// Receives each live key and its value.
+    package typealias Observer = (UnsafeRawBufferPointer, UnsafeRawBufferPointer) -> Void
+
     /// The space to leave for other users of the disk.
     private static let spaceToSpare: UInt64 = 8 << 20
 
@@ -27,16 +30,23 @@ package enum DatabaseRewrite {
     ///   - path: the directory that contains CURRENT.
     ///   - blockSize: the size of a block in bytes, before compression.
     ///   - compresses: whether to compress blocks with Snappy.
+    ///   - onlyIfSmaller: whether to keep the old files unless the new ones are smaller. The outcome is `done` either way.
+    ///   - observe: called for each entry that is written.
     /// - Throws: `DatabaseReaderError` if the store is corrupt, ``LevelDBWriterError`` if a system call
     ///   fails.
-    package static func run(path: String, blockSize: Int, compresses: Bool) throws -> Outcome {
+    package static func run(
+        path: String, blockSize: Int, compresses: Bool, onlyIfSmaller: Bool = false,
+        observe: Observer = { _, _ in }
+    ) throws -> Outcome {
         try run(
-            DurableDirectory(path: path), blockSize: blockSize, compresses: compresses, sparing: spaceToSpare)
+            DurableDirectory(path: path), blockSize: blockSize, compresses: compresses, sparing: spaceToSpare,
+            onlyIfSmaller: onlyIfSmaller, observe: observe)
     }
 
     package static func run(
         _ directory: DurableDirectory, blockSize: Int, compresses: Bool, sparing: UInt64 = 0,
-        tableSize: Int = DatabaseWriter.usualTableSize
+        tableSize: Int = DatabaseWriter.usualTableSize, onlyIfSmaller: Bool = false,
+        observe: Observer = { _, _ in }
     ) throws -> Outcome {
         guard let lock = try DatabaseLock.take(directory.path) else { return .locked }
         defer { extendLifetime(lock) }
@@ -47,11 +57,14 @@ package enum DatabaseRewrite {
                 directory, firstNumber: try firstFreeNumber(snapshot, directory), blockSize: blockSize,
                 compresses: compresses, tableSize: tableSize)
             // Only writing shows how large the live data is after compression.
-            try fill(&writer, from: snapshot) {
+            try fill(&writer, from: snapshot, observe: observe) {
                 guard try directory.freeSpace() < sparing else { return }
                 throw LevelDBWriterError(SystemError("write to", directory.path, .noSpace))
             }
-            try writer.finish(lastSequence: snapshot.lastSequence)
+            let limit = onlyIfSmaller ? size(of: snapshot) : .max
+            guard try writer.finish(lastSequence: snapshot.lastSequence, ifSmallerThan: limit) else {
+                return .done
+            }
         } catch let error as LevelDBWriterError where error.isOutOfSpace {
             return .noSpace
         }
@@ -59,9 +72,20 @@ package enum DatabaseRewrite {
         return .done
     }
 
+    /// The size of the files that the rewrite replaces, without the leftovers that it has removed.
+    private static func size(of snapshot: DatabaseSnapshot) -> UInt64 {
+        let inUse = snapshot.namesInUse
+        return snapshot.files.filter { file in
+            FileNames.number(inNameOfOwn: file.name).map {
+                $0 < snapshot.nextFileNumber || inUse.contains(file.name)
+            } ?? false
+        }.reduce(0) { $0 + $1.size }
+    }
+
     /// - Parameter checkSpace: called at the start, and after each MiB.
     private static func fill(
-        _ writer: inout DatabaseWriter, from snapshot: DatabaseSnapshot, checkSpace: () throws -> Void
+        _ writer: inout DatabaseWriter, from snapshot: DatabaseSnapshot, observe: Observer,
+        checkSpace: () throws -> Void
     ) throws {
         do {
             var unchecked = Int.max
@@ -74,6 +98,7 @@ package enum DatabaseRewrite {
                 }
                 try cursor.withEntry { key, trailer, value in
                     unchecked += key.count + value.count
+                    observe(key, value)
                     try writer.add(key, trailer: trailer, value)
                 }
                 try cursor.next()

@@ -97,11 +97,19 @@ package struct DatabaseWriter {
 
     /// Durably makes the new entries the directory's database. After an error, the directory holds either the
     /// old or the new database, intact.
-    package mutating func finish(lastSequence: UInt64) throws {
+    /// - Returns: false, with the new files removed, unless they are smaller than `limit`.
+    @discardableResult
+    package mutating func finish(lastSequence: UInt64, ifSmallerThan limit: UInt64 = .max) throws -> Bool {
         let manifest: String
         do {
             if !table.isEmpty { try finishTable() }
-            manifest = try writeManifest(of: try pipeline.finish(), lastSequence: lastSequence)
+            let tables = try pipeline.finish()
+            let manifestSize: Int
+            (manifest, manifestSize) = try writeManifest(of: tables, lastSequence: lastSequence)
+            guard tables.reduce(manifestSize, { $0 + $1.size }) < limit else {
+                abandon()
+                return false
+            }
         } catch {
             abandon()
             throw error
@@ -118,20 +126,23 @@ package struct DatabaseWriter {
         }
         // If this fails, the new database is in effect, but a power failure may bring back the old one.
         try directory.syncNames()
+        return true
     }
 
-    /// - Returns: the file's name.
-    private mutating func writeManifest(of tables: [NewTable], lastSequence: UInt64) throws -> String {
+    private mutating func writeManifest(of tables: [NewTable], lastSequence: UInt64) throws -> (
+        name: String, size: Int
+    ) {
         let name = Self.manifestName(takeNumber())
         // The number exceeds those of all existing logs, so none is replayed. It also names the temporary
         // file that becomes CURRENT.
         let logNumber = takeNumber()
         let manifest = Manifest(
             logNumber: logNumber, nextFileNumber: nextNumber, lastSequence: lastSequence, tables: tables)
-        try directory.write(manifest.encode(), to: name)
+        let bytes = manifest.encode()
+        try directory.write(bytes, to: name)
         // The tables and the MANIFEST must be durable before CURRENT points to them.
         try directory.syncNames()
-        return name
+        return (name, bytes.count)
     }
 
     /// Removes everything written so far. Call this instead of `finish`.

@@ -48,13 +48,6 @@ package enum DatabaseDirectory {
             .allSatisfy { (try? FileStatus(of: "\(path)/\($0)").size) == 0 }
     }
 
-    /// Whether RocksDB's newest record of its options says that it compresses tables with Snappy.
-    package static func usesSnappy(_ path: String) -> Bool {
-        guard let name = readableNames(path).filter({ $0.hasPrefix("OPTIONS-") }).max() else { return false }
-        let text = contentsIfReadable(of: "\(path)/\(name)", limit: 64 << 10) ?? []
-        return text.firstRange(of: Array(" compression=kSnappyCompression".utf8)) != nil
-    }
-
     /// The engine that last wrote the database; nil if the directory holds none. RocksDB always leaves an
     /// IDENTITY file.
     package static func engine(of path: String) throws -> StoreEngine? {

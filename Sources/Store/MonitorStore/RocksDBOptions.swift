@@ -18,6 +18,8 @@ public struct RocksDBOptions: Sendable {
     public var deletionTrigger = 16384
     /// Whether to create the database if it does not exist.
     public var createIfMissing = false
+    /// Whether a requested compaction also rewrites the tables that have no newer keys above them, so that they get compressed.
+    package var rewritesLastLevel = false
     /// Options of tables, by RocksDB's names.
     private var table = [
         "block_size": "4096", "metadata_block_size": "4096", "cache_index_and_filter_blocks": "true",

@@ -12,6 +12,7 @@ public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
     private let readOptions: OpaquePointer
     private let asyncWrite: OpaquePointer
     private let syncedWrite: OpaquePointer
+    private let rewritesLastLevel: Bool
     public let path: String
     public let counters: StoreCounters
 
@@ -22,6 +23,7 @@ public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
     /// - Throws: ``StoreError``; its kind is `locked` if another process has the store open.
     public init(path: String, options: RocksDBOptions = RocksDBOptions()) throws {
         self.path = path
+        rewritesLastLevel = options.rewritesLastLevel
         counters = StoreCounters(.rocksdb, database: path)
         try StoreHolder.refuse(path)
         try MoveRecord.refuse(path)
@@ -97,19 +99,11 @@ public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
                     rocksdb_files_compact(
                         resources.files, UnsafeMutableRawPointer(database), from?.charPointer,
                         from?.count ?? 0,
-                        to?.charPointer, to?.count ?? 0)
+                        to?.charPointer, to?.count ?? 0, rewritesLastLevel)
                 }
             }
         }
         try write(WriteBatch(), sync: true)
-    }
-
-    /// Writes everything that is only in memory to tables on the disk.
-    func flush() throws {
-        let options = rocksdb_flushoptions_create()
-        defer { rocksdb_flushoptions_destroy(options) }
-        rocksdb_flushoptions_set_wait(options, 1)
-        try RocksDB.call { rocksdb_flush(database, options, $0) }
     }
 
     public func approximateSize(from: [UInt8], to: [UInt8]) throws -> UInt64 {

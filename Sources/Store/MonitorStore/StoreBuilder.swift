@@ -131,17 +131,28 @@ extension LevelDBStore {
     ///   files, or if the tables need Bloom filters.
     public static func compactClosed(path: String, options: LevelDBOptions = LevelDBOptions()) throws -> Bool
     {
-        guard options.bloomSize == 0 else { return false }
+        try rewrite(path: path, options: options, onlyIfSmaller: false) != nil
+    }
+
+    /// Like ``compactClosed(path:options:)``.
+    /// - Parameter onlyIfSmaller: whether to keep the old files unless the new ones are smaller.
+    /// - Returns: the data that was read, or nil in place of false.
+    package static func rewrite(path: String, options: LevelDBOptions, onlyIfSmaller: Bool) throws
+        -> LiveData?
+    {
+        guard options.bloomSize == 0 else { return nil }
         try StoreHolder.refuse(path)
         try MoveRecord.refuse(path)
         try DatabaseDirectory.refuseOther(than: .leveldb, path)
+        var live = LiveData()
         let outcome = try translated {
             try DatabaseRewrite.run(
-                path: path, blockSize: options.tableBlockSize, compresses: options.compression)
+                path: path, blockSize: options.tableBlockSize, compresses: options.compression,
+                onlyIfSmaller: onlyIfSmaller, observe: { live.add($0, $1) })
         }
         switch outcome {
-        case .done: return true
-        case .noSpace: return false
+        case .done: return live
+        case .noSpace: return nil
         case .locked: throw StoreError(.locked, "\(path) is open in another process; stop it first")
         }
     }

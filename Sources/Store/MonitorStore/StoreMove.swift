@@ -3,11 +3,11 @@ import CephCommon
 import LevelDBWriter
 import SystemSupport
 
-/// Replaces the files of a database directory with those of another database. It needs no free space beyond that of the old files,
-/// and the directory itself stays, so it may be a mount point or the target of a link.
+/// Replaces the files of a database directory with those of another database. It needs no free space beyond that of the old files
+/// (``ReclaimableSpace``), and the directory itself stays, so it may be a mount point or the target of a link.
 ///
 /// 1. A ``MoveRecord`` names the complete new database.
-/// 2. The old files are deleted, and the new ones are linked or copied in. They get the owner and mode of the old `CURRENT`.
+/// 2. The old files are deleted, and the new ones are linked or copied in. They get the owner and mode of the old files.
 /// 3. The new `CURRENT` replaces the record, and the source is deleted.
 ///
 /// After a kill or a power loss between 1 and 3, ``resume()`` repeats the steps from 2.
@@ -27,15 +27,6 @@ package final class StoreMove {
     init(_ directory: MonitorDirectory, lock: DatabaseLock) {
         self.directory = directory
         self.lock = lock
-    }
-
-    /// The free space that the disk will have without the database. Tables that a kept database shares stay allocated.
-    package var spaceWithoutDatabase: UInt64 {
-        let files = DatabaseDirectory.readableNames(database).filter(DatabaseDirectory.isData)
-            .compactMap { try? FileStatus(of: "\(database)/\($0)") }
-        return files.filter { $0.linkCount == 1 }.reduce(DiskSpace(of: database)?.free ?? 0) {
-            $0 + UInt64($1.size)
-        }
     }
 
     /// Fails if the disk is too full even for the record, so that no long copy is made in vain.

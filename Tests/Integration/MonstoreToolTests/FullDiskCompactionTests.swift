@@ -75,10 +75,8 @@ struct FullDiskCompactionTests {
     func `Live data that fills the disk gets the steps to move the store`(engine: StoreEngine) throws {
         let expected = try makeStore(engine, rounds: 1)
         try disk.fill(leaving: 0)
-        for options in [[], ["--scratch", scratch.path]] {
-            let result = try Program.run(Tool.path, [store, "compact"] + options)
-            #expect(result.status == 74 && result.errorText.contains("store-copy NEW"), "\(result.errorText)")
-        }
+        let result = try Tool.run(store, "compact", "--scratch", scratch.path)
+        #expect(result.status == 74 && result.errorText.contains("store-copy NEW"), "\(result.errorText)")
         #expect(try Tool.run(store, "list-crc").output == expected)
     }
 
@@ -98,6 +96,19 @@ struct FullDiskCompactionTests {
             #expect(result.status == 0, "\(command): \(result.errorText)")
             #expect(try foreignFiles(in: "\(disk.path)/*") == "", "\(command)")
         }
+    }
+
+    @Test(arguments: StoreEngine.allCases, [false, true])
+    func `New files get the owner of the old files, and the directory keeps its own`(
+        engine: StoreEngine, isFull: Bool
+    ) throws {
+        _ = try makeStore(engine)
+        try Program.run("sh", ["-c", "chown root $0 $0/CURRENT; chmod 2770 $0", "\(store)/store.db"])
+        if isFull { try disk.fill(leaving: 0) }
+        #expect(try Tool.run(store, "compact", "--scratch", scratch.path).status == 0)
+        #expect(try foreignFiles(in: store) == "\(store)/store.db\n")
+        #expect(
+            try Program.run("stat", ["-c", "%U %G %a", "\(store)/store.db"]).text == "root nogroup 2770\n")
     }
 
     @Test(arguments: StoreEngine.allCases)

@@ -24,4 +24,21 @@ package enum BloatedStore {
         // Opening turns the last log into a table.
         _ = try MonitorDirectory(path: path).open(options: options)
     }
+
+    /// Adds config-keys that compress well, and leaves them in the last level. As under ceph-mon, they are not compressed.
+    /// - Parameter rocksDBSettings: an addition to `mon_rocksdb_options`.
+    package static func fillWithText(_ path: String, megabytes: Int, rocksDBSettings: String = "") throws {
+        var options = StoreOptions()
+        options.leveldb.compression = false
+        options.rocksdb.settings += ",\(rocksDBSettings)"
+        let store = try MonitorDirectory(path: path).open(options: options)
+        for key in 0..<megabytes * 4 {
+            let line = "osd.\(key) up in weight 1 up_from 17 up_thru 23 down_at 0 exists\n"
+            var transaction = StoreTransaction()
+            let text = String(repeating: line, count: (256 << 10) / line.utf8.count + 1)
+            transaction.put("mon_config_key", "text/\(key)", ByteBuffer(string: text))
+            try store.apply(transaction, sync: false)
+        }
+        try store.compactAll()
+    }
 }

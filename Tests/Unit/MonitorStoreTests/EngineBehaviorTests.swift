@@ -99,7 +99,7 @@ import Testing
         #expect(throws: StoreError.self) { try builder.put("q\0late", []) }
         #expect(throws: StoreError.self) { try builder.finish() }
         let snapshot = try SnapshotStore(path: path).snapshot
-        #expect(snapshot.lastSequence == 30)
+        #expect(snapshot.lastSequence == (engine == .leveldb ? 30 : 0))
         #expect(snapshot.lastLoggedSequence == nil)
         #expect(snapshot.levels[0].isEmpty)
     }

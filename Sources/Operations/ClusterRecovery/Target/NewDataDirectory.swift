@@ -8,9 +8,11 @@ import SystemSupport
 package struct NewDataDirectory {
     private let plan: RescuePlan
     private let options: StoreOptions
+    private let report: (String) -> Void
 
     package init(_ plan: RescuePlan, context: RecoveryContext) {
         (self.plan, options) = (plan, context.storeOptions)
+        report = context.report
     }
 
     private var rescue: Rescue { plan.rescue }
@@ -68,6 +70,7 @@ package struct NewDataDirectory {
         try database.compactAll()
         // One synced write makes all earlier writes durable.
         try database.apply(StoreTransaction(), sync: true)
+        try LiveData(of: database).expansionWarning(for: path, engine: engine).map(report)
     }
 
     /// Writes the keyring and the other small files. A new `client.admin` key is saved too, because it exists nowhere else.

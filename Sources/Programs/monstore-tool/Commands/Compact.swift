@@ -7,9 +7,9 @@ import SystemSupport
 struct Compact: ParsableCommand, StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "compact",
-        abstract: "Reclaims the space of overwritten and deleted values. No key or value changes.",
+        abstract: "Drops overwritten and deleted values, and compresses the rest. No key or value changes.",
         discussion: """
-            Needs free space for the live data, or less if the engine can work in steps. With --scratch it also works on a \
+            Needs free space for the compacted store, or less if the engine can work in steps. With --scratch it also works on a \
             disk without any free space. No data is lost if the command is killed; run it again to finish.
             """)
 
@@ -19,7 +19,7 @@ struct Compact: ParsableCommand, StoreWritingCommand {
             "a directory on another disk, used if the store's disk is too full", valueName: "dir"),
         completion: .directory)
     var scratch: String?
-    @Flag(help: "accept a --scratch directory in memory, which a reboot would erase") var yes = false
+    @Flag(help: "accept a --scratch directory that a reboot may erase, such as /tmp") var yes = false
     @OptionGroup var format: FormatOption
 
     func validate() throws {
@@ -28,8 +28,16 @@ struct Compact: ParsableCommand, StoreWritingCommand {
     }
 
     func run() throws {
-        let compaction = try StoreCompaction(store.directory, scratch: scratch, yes: yes)
-        try SizeReport.around("compact", store, format, compaction.run)
+        let disk = scratch.map { ScratchDisk(path: $0, acceptsVolatile: yes) }
+        let compaction = try StoreCompaction(store.directory, scratch: disk)
+        do {
+            try SizeReport.around("compact", store, format, compaction.run)
+        } catch let error as ToolError where error.status == CompactionShortage.status {
+            compaction.noteAdvice()
+            throw error
+        }
+        compaction.noteAdvice()
+        compaction.noteExpansion()
     }
 }
 
@@ -46,7 +54,8 @@ struct CompactPrefix: ParsableCommand, StoreWritingCommand {
         let prefix = try URLEscape.unescape(prefix)
         try SizeReport.around("compact-prefix", store, format) {
             let range = StoreKey.range(of: prefix)
-            try store.openForWriting().compactWithinFreeSpace(from: range.from, to: range.to)
+            let database = try store.openForWriting(options: StoreSettings.shared.compactionOptions)
+            try database.compactWithinFreeSpace(from: range.from, to: range.to)
         }
     }
 }
@@ -67,7 +76,8 @@ struct CompactRange: ParsableCommand, StoreWritingCommand {
         let from = StoreKey(prefix, try URLEscape.unescape(start)).combined
         let to = StoreKey(prefix, try URLEscape.unescape(end)).combined
         try SizeReport.around("compact-range", store, format) {
-            try store.openForWriting().compactWithinFreeSpace(from: from, to: to)
+            let database = try store.openForWriting(options: StoreSettings.shared.compactionOptions)
+            try database.compactWithinFreeSpace(from: from, to: to)
         }
     }
 }

@@ -80,6 +80,7 @@ struct Convert: ParsableCommand, StoreWritingCommand {
         }
         try StoreComparison.run(reader, SnapshotStore(path: exchange.newDatabase))
         try DeferredStop.during(exchange.run)
+        copier.liveData.noteExpansion(of: directory.database, engine: engine)
         try output.line(
             "\(copier.extent) converted and verified: \(store.path) is now a \(engine.name) store")
         let size = try StoreArgument.size(of: exchange.oldDatabase)

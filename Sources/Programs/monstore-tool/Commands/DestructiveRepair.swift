@@ -28,6 +28,7 @@ struct DestructiveRepair: ParsableCommand, StoreWritingCommand {
         try copier.run(
             from: salvaged.makeCursor(), to: exchange.newDatabase, directory.engine, output: &output)
         try DeferredStop.during(exchange.run)
+        copier.liveData.noteExpansion(of: directory.database, engine: directory.engine)
         for part in salvaged.lostParts { Terminal.note("corrupt: \(part)") }
         for key in salvaged.lostKeys { Terminal.note("lost or outdated: \(key)") }
         Terminal.note("old database kept at \(exchange.oldDatabase)")

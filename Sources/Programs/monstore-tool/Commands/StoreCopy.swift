@@ -68,6 +68,7 @@ struct StoreCopy: ParsableCommand, StoreWritingCommand {
         }
         try copyAccess(of: directory, to: target, isDataDirectory: isDataDirectory)
         try MonitorDirectory.sync(path: target)
+        copy.liveData.noteExpansion(of: isDataDirectory ? "\(target)/store.db" : target, engine: engine)
         return copy
     }
 
@@ -149,6 +150,7 @@ struct StoreCopier {
     let reportsProgress: Bool
     /// The free space that the copy must leave on its disk.
     var headroom: UInt64 = 0
+    private(set) var liveData = LiveData()
     private var keys: UInt64 = 0
     private var bytes: UInt64 = 0
     private var transactions: UInt64 = 0
@@ -183,6 +185,7 @@ struct StoreCopier {
             while cursor.isValid && count < keysPerTransaction {
                 let (key, value) = (cursor.rawKey, cursor.rawValue)
                 try builder.put(key, value)
+                liveData.add(key, value)
                 bytes += UInt64(value.count)
                 count += 1
                 try cursor.next()

@@ -1,27 +1,24 @@
-import ByteText
-import CephCommon
-import CephEncoding
 import MonitorStore
-import SystemPackage
+import StoreAnalysis
 import SystemSupport
 
 /// Compacts a closed store in the first way that fits its disk: as a copy next to the old files, in steps by the engine, or as a
 /// copy through another disk.
 ///
-/// A sorted copy writes each live key once, while the engine rewrites it once per level.
-struct StoreCompaction {
+/// A sorted copy writes each live key once, while the engine rewrites it once per level. Only writing shows how large the result
+/// is, so each way is tried, and a copy that is no smaller than the store is discarded.
+final class StoreCompaction {
     private static let reason = "compaction"
 
     private let directory: MonitorDirectory
-    private let scratch: String?
-    private let yes: Bool
+    private let scratch: ScratchDisk?
+    private let settings = StoreSettings.shared
+    /// Set by the first complete pass over the store.
+    private var measuredData: LiveData?
 
-    /// - Parameter scratch: a directory on another disk.
-    /// - Parameter yes: whether the operator accepts a scratch directory that a reboot erases.
-    init(_ directory: MonitorDirectory, scratch: String?, yes: Bool) {
+    init(_ directory: MonitorDirectory, scratch: ScratchDisk?) {
         self.directory = directory
         self.scratch = scratch
-        self.yes = yes
     }
 
     func run() throws {
@@ -31,13 +28,45 @@ struct StoreCompaction {
             return
         }
         try fits(removeLeftovers)
-        if try fits(copyInPlace) == true { return }
-        if try fits(compactInSteps) != nil { return }
-        guard let scratch else { throw try shortage(live: liveBytes()) }
-        try copy(through: scratch)
+        // Unlike a move of files, the engine's steps have no moment at which ceph-mon could not open the store.
+        if try fits({ try copyInPlace(mayMoveFiles: false) }) == true { return }
+        let hasStepped = try fits(compactInSteps) != nil
+        // LevelDB leaves the tables of its last level as they are.
+        if hasStepped, directory.engine == .rocksdb { return }
+        // The steps may have freed enough space.
+        if try fits({ try copyInPlace(mayMoveFiles: true) }) == true { return }
+        if let scratch { return try copy(through: scratch) }
+        guard hasStepped else { throw try CompactionShortage(directory).needsScratch(for: liveData()) }
+        guard settings.options.leveldb.bloomSize == 0 else { return }
+        Terminal.endProgress()
+        Terminal.note(
+            "the disk is too full to rewrite every table; with --scratch DIR, compact may free more")
+    }
+
+    /// Says what compaction cannot remove. A store that cannot be read gets no advice.
+    func noteAdvice() {
+        guard let live = try? liveData(), let reader = try? SnapshotStore(path: database) else { return }
+        for reason in StoreGrowth(reader, sizes: live.bytesByPrefix, onDisk: 0).reasons {
+            Terminal.note("compaction cannot remove this: \(reason.sentence)\n  → \(reason.advice)")
+        }
+    }
+
+    func noteExpansion() {
+        (try? liveData())?.noteExpansion(of: database, engine: directory.engine)
     }
 
     private var database: String { directory.database }
+
+    private func liveData() throws -> LiveData {
+        let data = try measuredData ?? LiveData(of: SnapshotStore(path: database))
+        measuredData = data
+        return data
+    }
+
+    /// The size below which a copy replaces the store; nil for any size, because the operator has asked for another format.
+    private var sizeToBeat: UInt64? {
+        settings.givenOptions.isEmpty ? DatabaseDirectory.size(of: database) : nil
+    }
 
     private func finishMove() throws {
         let source = directory.unfinishedMove?.source ?? directory.linkedScratchCopy
@@ -68,16 +97,22 @@ struct StoreCompaction {
         }
     }
 
-    /// - Returns: false, with nothing changed, if the engine has to compact this store itself.
-    private func copyInPlace() throws -> Bool {
+    /// - Parameter mayMoveFiles: whether to replace the files one by one if the directory cannot be exchanged.
+    /// - Returns: false, with nothing changed, if this store cannot be copied in place.
+    private func copyInPlace(mayMoveFiles: Bool) throws -> Bool {
         guard directory.engine == .rocksdb else {
-            return try LevelDBStore.compactClosed(
-                path: database, options: StoreSettings.shared.options.leveldb)
+            let live = try LevelDBStore.rewrite(
+                path: database, options: settings.options.leveldb, onlyIfSmaller: sizeToBeat != nil)
+            measuredData = live ?? measuredData
+            return live != nil
         }
         let exchange = try StoreExchange(directory, by: directory.engine, reason: Self.reason)
-        // The engine works in place without a moment at which ceph-mon could not open the store.
-        guard exchange.isAtomic else { return false }
-        try copyLiveData(to: exchange.newDatabase)
+        guard exchange.isAtomic || mayMoveFiles else { return false }
+        let size = try copyLiveData(to: exchange.newDatabase)
+        guard size < sizeToBeat ?? .max else {
+            StoreExchange.discard(exchange.newDatabase)
+            return true
+        }
         try DeferredStop.during {
             try exchange.run()
             StoreExchange.discard(exchange.oldDatabase)
@@ -89,108 +124,47 @@ struct StoreCompaction {
         // Opening turns the logs into tables.
         let space = CompactionSpace(database: database)
         guard space.available > 0 else { throw SystemError("open", database, .noSpace) }
-        try directory.open(options: StoreSettings.shared.options).compactWithinFreeSpace(from: nil, to: nil)
+        try directory.open(options: settings.compactionOptions).compactWithinFreeSpace(from: nil, to: nil)
     }
 
-    private func copyLiveData(to path: String) throws {
+    /// - Returns: the size of the copy.
+    private func copyLiveData(to path: String) throws -> UInt64 {
         var output = Output()
-        var copier = StoreCopier(writesDataDirectory: false, keysPerTransaction: 16, reportsProgress: false)
+        var copier = StoreCopier(writesDataDirectory: false, keysPerTransaction: 1, reportsProgress: false)
         copier.headroom = CompactionSpace.headroom
         try Interruption.whileCatching {
             try copier.run(
                 from: SnapshotStore(path: database).makeCursor(), to: path, directory.engine, output: &output)
         }
+        measuredData = copier.liveData
+        return DatabaseDirectory.size(of: path)
     }
 
     // MARK: Another disk
 
-    private func copy(through scratch: String) throws {
-        try confirmIfVolatile(scratch)
+    private func copy(through scratch: ScratchDisk) throws {
+        try scratch.confirmIfVolatile(for: database)
+        let shortage = CompactionShortage(directory)
         let move = try StoreMove(directory)
-        guard try fits(move.requireSpaceForRecord) != nil else {
-            throw failure(
-                "this file system cannot even overwrite a file; free a few MiB, and run compact again")
-        }
-        let holder = try FileSystem.makeTemporaryDirectory(
-            prefix: "\(FileSystem.resolved(scratch) ?? scratch)/\(MoveRecord.scratchPrefix)")
+        guard try fits(move.requireSpaceForRecord) != nil else { throw shortage.cannotOverwrite }
+        let holder = try scratch.makeHolder()
         defer { if directory.unfinishedMove == nil { try? FileSystem.removeTree(holder) } }
         let copy = "\(holder)/store.db"
-        try makeCopy(at: copy, fitting: move.spaceWithoutDatabase)
-        for path in [copy, holder, scratch] { try FileSystem.syncDirectory(path) }
+        guard let size = try fits({ try copyLiveData(to: copy) }) else {
+            throw shortage.scratchIsFull(scratch.path)
+        }
+        // The old files are deleted before the copy has returned.
+        try StoreComparison.run(SnapshotStore(path: database), SnapshotStore(path: copy))
+        for path in [copy, holder, scratch.path] { try FileSystem.syncDirectory(path) }
+        let space = try ReclaimableSpace(database: database)
+        let needed = size + CompactionSpace.headroom
+        guard needed <= space.possible else { throw shortage.needsLargerDisk(compacted: size) }
+        guard size < sizeToBeat ?? .max else { return }
+        guard needed <= space.certain else { throw shortage.cannotReturn(needing: needed, space) }
         Terminal.endProgress()
         Terminal.note(
             "moving the store through \(holder); if this is interrupted, keep that directory and run compact again"
         )
         try DeferredStop.during { try move.run(from: copy) }
-    }
-
-    private func makeCopy(at copy: String, fitting space: UInt64) throws {
-        guard try fits({ try copyLiveData(to: copy) }) != nil else {
-            throw failure(
-                "\(FileSystem.parent(of: copy)) has too little space for \(CephUnits.bytes(try liveBytes())) of live data"
-            )
-        }
-        let size = DatabaseDirectory.size(of: copy)
-        guard size + CompactionSpace.headroom <= space else { throw try shortage(live: size) }
-        // The old files are deleted before the copy has returned.
-        try StoreComparison.run(SnapshotStore(path: database), SnapshotStore(path: copy))
-    }
-
-    /// For a moment the scratch directory has the only copy of the store.
-    private func confirmIfVolatile(_ scratch: String) throws {
-        guard !yes, try Self.isInMemory(scratch), try !Self.isInMemory(database),
-            Confirmation.ask(
-                "\(scratch) is in memory, so a reboot during the compaction would lose the store. Continue?")
-                != .given
-        else { return }
-        throw ToolError(
-            status: 1,
-            description:
-                "nothing changed: a reboot would erase \(scratch); choose a directory on a disk, or pass --yes"
-        )
-    }
-
-    private static func isInMemory(_ path: String) throws -> Bool {
-        let device = try FileStatus(of: path).identity.device
-        return
-            (FileSystem.contents(ofRegularFile: "/proc/self/mounts").map { String(cephBytes: $0).byteLines }
-            ?? []).contains { line in
-                let fields = line.split(separator: " ").map(String.init)
-                return fields.count > 2 && ["tmpfs", "ramfs"].contains(fields[2])
-                    && (try? FileStatus(of: fields[1]).identity.device) == device
-            }
-    }
-
-    // MARK: Advice
-
-    private func liveBytes() throws -> UInt64 {
-        var bytes: UInt64 = 0
-        try SnapshotStore(path: database).forEach { prefix, key, value in
-            bytes += UInt64(prefix.count + key.count + value.count)
-            return true
-        }
-        return min(bytes, DatabaseDirectory.size(of: database))
-    }
-
-    private func shortage(live: UInt64) throws -> ToolError {
-        let (size, free) = (DatabaseDirectory.size(of: database), DiskSpace(of: database)?.free ?? 0)
-        let facts =
-            "the store has \(CephUnits.bytes(size)), of which \(CephUnits.bytes(live)) is live, and \(CephUnits.bytes(free)) is free"
-        let path = Escape.shellWord(directory.path ?? database)
-        guard scratch != nil || live + CompactionSpace.headroom > size + free else {
-            return failure(
-                "\(facts). Run `monstore-tool \(path) compact --scratch DIR`, with that much space on another disk"
-            )
-        }
-        return failure(
-            "\(facts), so it needs a larger disk. To move it: (1) monstore-tool \(path) store-copy NEW; "
-                + "(2) mount --bind NEW \(path), also in /etc/fstab, or set mon_data = NEW; (3) start the monitor"
-        )
-    }
-
-    private func failure(_ reason: String) -> ToolError {
-        ToolError(
-            status: 74,
-            description: "cannot compact \(database): \(Errno.noSpace); no value was changed: \(reason)")
     }
 }

@@ -80,7 +80,7 @@ package final class DatabaseSalvage {
         for name in names.sorted() {
             guard let number = FileNames.tableNumber(name), manifest.tables[number] == nil,
                 manifest.mayNeedTable(
-                    number, newest: ForgottenTables.newestSequence(of: name, number, in: directory)),
+                    number, newest: ForgottenTables.newestSequence(of: name, number, in: directory) ?? 0),
                 let size = try directory.status(of: name)?.size
             else { continue }
             flushed = nil

@@ -165,12 +165,14 @@ rocksdb_files *rocksdb_files_install(void *options, rocksdb_files_disk disk) {
 void rocksdb_files_destroy(rocksdb_files *files) { delete files; }
 
 char *rocksdb_files_compact(
-    rocksdb_files *files, void *database, const char *from, size_t fromCount, const char *to, size_t toCount) {
+    rocksdb_files *files, void *database, const char *from, size_t fromCount, const char *to, size_t toCount,
+    bool rewritesLastLevel) {
     files->guard.allowRetry();
     Slice first(from, fromCount), last(to, toCount);
     CompactRangeOptions options;
     // RocksDB would first wait until its own compactions have caught up, which they never do without space.
     options.allow_write_stall = true;
+    if (rewritesLastLevel) options.bottommost_level_compaction = BottommostLevelCompaction::kForceOptimized;
     // A rocksdb_t is a struct whose only member points to the rocksdb::DB.
     Status status = (*static_cast<DB **>(database))->CompactRange(options, from ? &first : nullptr, to ? &last : nullptr);
     return status.ok() ? nullptr : strdup(status.ToString().c_str());

@@ -34,7 +34,22 @@ void rocksdb_files_destroy(rocksdb_files *files);
 /// Like `rocksdb_compact_range`, which drops the result. `database` is a `rocksdb_t`.
 /// Returns null, or an error message that the caller frees.
 char *rocksdb_files_compact(
-    rocksdb_files *files, void *database, const char *from, size_t fromCount, const char *to, size_t toCount);
+    rocksdb_files *files, void *database, const char *from, size_t fromCount, const char *to, size_t toCount,
+    bool rewritesLastLevel);
+
+/// Writes ascending keys straight into the tables of an empty database.
+typedef struct rocksdb_tables rocksdb_tables;
+
+/// `database` is a `rocksdb_t`, which must outlive the result.
+rocksdb_tables *rocksdb_tables_create(void *database);
+
+void rocksdb_tables_destroy(rocksdb_tables *tables);
+
+/// Adds the puts of a `rocksdb_writebatch_t`. Returns null, or an error message that the caller frees.
+char *rocksdb_tables_add(rocksdb_tables *tables, void *batch);
+
+/// Makes all entries durable. Returns null, or an error message that the caller frees.
+char *rocksdb_tables_finish(rocksdb_tables *tables);
 
 #ifdef __cplusplus
 }

@@ -1,0 +1,61 @@
+import ByteText
+import CephCommon
+import MonitorStore
+import SystemPackage
+
+/// The errors of a compaction that lacks space. Each size in them is measured, or is called an upper bound.
+struct CompactionShortage {
+    static let status: Int32 = 74
+
+    private let database: String
+    private let shellPath: String
+
+    init(_ directory: MonitorDirectory) {
+        database = directory.database
+        shellPath = Escape.shellWord(directory.path ?? directory.database)
+    }
+
+    var cannotOverwrite: ToolError {
+        failure("this file system cannot even overwrite a file; free a few MiB, and run compact again")
+    }
+
+    func needsScratch(for live: LiveData) -> ToolError {
+        failure(
+            "\(facts). Run `monstore-tool \(shellPath) compact --scratch DIR`, with a directory on another disk. "
+                + "The data that it copies there has at most \(CephUnits.bytes(min(live.bytes, size)))")
+    }
+
+    func scratchIsFull(_ path: String) -> ToolError {
+        let free = CephUnits.bytes(DiskSpace(of: path)?.free ?? 0)
+        return failure(
+            "\(path) has \(free) free, which is too little for the compacted store. Its data has at most \(CephUnits.bytes(size))"
+        )
+    }
+
+    func needsLargerDisk(compacted: UInt64) -> ToolError {
+        failure(
+            "\(facts). Compacted, it has \(CephUnits.bytes(compacted)), so it needs a larger disk. To move it: "
+                + "(1) monstore-tool \(shellPath) store-copy NEW; "
+                + "(2) mount --bind NEW \(shellPath), also in /etc/fstab, or set mon_data = NEW; (3) start the monitor"
+        )
+    }
+
+    func cannotReturn(needing needed: UInt64, _ space: ReclaimableSpace) -> ToolError {
+        failure(
+            "the compacted store needs \(CephUnits.bytes(needed)), but only \(CephUnits.bytes(space.certain)) is certain to "
+                + "be free once the old files are deleted. \(space.obstacles.joined(separator: "; ")). "
+                + "Or free space in another way, and run compact again")
+    }
+
+    private var size: UInt64 { DatabaseDirectory.size(of: database) }
+
+    private var facts: String {
+        "the store has \(CephUnits.bytes(size)), and \(CephUnits.bytes(DiskSpace(of: database)?.free ?? 0)) is free"
+    }
+
+    private func failure(_ reason: String) -> ToolError {
+        ToolError(
+            status: Self.status,
+            description: "cannot compact \(database): \(Errno.noSpace); no value was changed: \(reason)")
+    }
+}
