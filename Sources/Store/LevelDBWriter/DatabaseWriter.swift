@@ -42,8 +42,8 @@ package struct DatabaseWriter {
     }
 
     private static func emptyTable(blockSize: Int, size: Int) -> TableContents {
-        // The last block may exceed the target size.
-        TableContents(blockSize: blockSize, capacity: size + (64 << 10))
+        // The last value exceeds the target size, often by a full osdmap. A buffer that has to grow doubles.
+        TableContents(blockSize: blockSize, capacity: size + size / 4)
     }
 
     /// - Parameters:

@@ -10,7 +10,7 @@ final class TablePipeline: Sendable {
 
     /// The number of tables in flight, which bounds memory use regardless of the store's size. More tables
     /// than CPU cores are useful, because some of them wait for the disk.
-    private static let depth = 4
+    private static let depth = 3
 
     private let directory: DurableDirectory
     private let compresses: Bool
