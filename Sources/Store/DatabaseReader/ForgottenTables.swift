@@ -9,14 +9,16 @@ enum ForgottenTables {
         // The contents of a new table stay in a log until the MANIFEST lists the table. If the logs continue
         // where the listed tables end, nothing is missing.
         let last = store.version.lastSequence
-        if let next = logs.firstSequence, next <= last &+ 1 { return nil }
+        let logsContinue = logs.firstSequence.map { $0 <= last &+ 1 } ?? false
         let known = Set(store.tables.joined().map(\.name))
+        // The entries of a copy were never in a log, and have the number 0. The MANIFEST lists all of its tables at once.
+        let mayBeCopy = known.isEmpty && last == 0
+        guard !logsContinue || mayBeCopy else { return nil }
         return try directory.names().sorted().first { name in
             // Obsolete tables may still exist, but they contain no newer sequence numbers.
             guard let number = FileNames.tableNumber(name), !known.contains(name) else { return false }
             guard let newest = newestSequence(of: name, number, in: directory) else { return false }
-            // The entries of a copy all have the number 0.
-            return newest > last || known.isEmpty && last == 0
+            return newest == 0 ? mayBeCopy : newest > last && !logsContinue
         }
     }
 

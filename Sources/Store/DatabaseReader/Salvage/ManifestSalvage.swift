@@ -62,10 +62,11 @@ struct ManifestSalvage {
     }
 
     /// Whether an unlisted table may belong to the store, because it is newer than the MANIFEST or the
-    /// MANIFEST is corrupt.
+    /// MANIFEST is corrupt. The tables of a copy have no sequence numbers, so a MANIFEST without any data proves nothing.
     func mayNeedTable(_ number: UInt64, newest: @autoclosure () -> UInt64) -> Bool {
-        !replaced.contains(number)
-            && (!lost.isEmpty || number >= nextFileNumber || newest() > lastSequence)
+        let isBlank = tables.isEmpty && lastSequence == 0
+        return !replaced.contains(number)
+            && (!lost.isEmpty || isBlank || number >= nextFileNumber || newest() > lastSequence)
     }
 
     /// Returns the MANIFEST that CURRENT names or, failing that, the newest MANIFEST.

@@ -7,6 +7,8 @@
 
 #include <cstring>
 #include <memory>
+#include <string>
+#include <vector>
 
 using namespace rocksdb;
 
@@ -19,17 +21,16 @@ struct rocksdb_tables final : WriteBatch::Handler {
         return status.ok() && writer->FileSize() >= options.target_file_size_base ? end() : status;
     }
 
-    /// Syncs the current table, and moves it to the database's last level.
-    Status end() {
-        if (!writer) return Status::OK();
-        Status status = writer->Finish();
-        writer.reset();
+    /// Moves all tables to the database's last level. One record of the MANIFEST lists them, so that a truncated MANIFEST cannot
+    /// look like that of a smaller store.
+    Status finish() {
+        Status status = end();
         IngestExternalFileOptions ingestion;
         ingestion.move_files = true;
         // The entries keep the sequence number 0. RocksDB's repair drops a table that has been given another.
         ingestion.allow_global_seqno = false;
         ingestion.write_global_seqno = false;
-        return status.ok() ? database->IngestExternalFile({path()}, ingestion) : status;
+        return status.ok() && !paths.empty() ? database->IngestExternalFile(paths, ingestion) : status;
     }
 
 private:
@@ -40,14 +41,21 @@ private:
         const bool dropsCachedPages = false;
         // RocksDB's repair also drops a table that does not name its column family.
         writer = std::make_unique<SstFileWriter>(files, options, database->DefaultColumnFamily(), dropsCachedPages);
-        return writer->Open(path());
+        paths.push_back(database->GetName() + "/table-" + std::to_string(paths.size()));
+        return writer->Open(paths.back());
     }
 
-    std::string path() const { return database->GetName() + "/next-table"; }
+    /// Completes and syncs the current table.
+    Status end() {
+        Status status = writer ? writer->Finish() : Status::OK();
+        writer.reset();
+        return status;
+    }
 
     DB *const database;
     const Options options;
     std::unique_ptr<SstFileWriter> writer;
+    std::vector<std::string> paths;
 };
 
 static char *message(const Status &status) { return status.ok() ? nullptr : strdup(status.ToString().c_str()); }
@@ -60,4 +68,4 @@ void rocksdb_tables_destroy(rocksdb_tables *tables) { delete tables; }
 // A rocksdb_writebatch_t is a struct whose only member is the rocksdb::WriteBatch.
 char *rocksdb_tables_add(rocksdb_tables *tables, void *batch) { return message(static_cast<WriteBatch *>(batch)->Iterate(tables)); }
 
-char *rocksdb_tables_finish(rocksdb_tables *tables) { return message(tables->end()); }
+char *rocksdb_tables_finish(rocksdb_tables *tables) { return message(tables->finish()); }
