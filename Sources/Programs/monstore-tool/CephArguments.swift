@@ -139,11 +139,10 @@ struct StoreSettings {
     /// effect on this tool.
     var general: [(name: String, value: String)] = []
 
-    /// The options for a compaction by the engine.
-    var compactionOptions: StoreOptions {
-        var options = options
-        options.rocksdb.rewritesLastLevel = true
-        return options
+    /// Whether a given option changes how large tables are.
+    var choosesTableFormat: Bool {
+        let words = ["compression", "block_size", "bloom"]
+        return givenOptions.contains { name, value in words.contains(where: "\(name)=\(value)".contains) }
     }
 
     /// Takes the compression from a database, unless the given options choose one.

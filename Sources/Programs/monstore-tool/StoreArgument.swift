@@ -95,9 +95,9 @@ struct StoreArgument: ParsableArguments {
     }
 
     /// Opens and locks the store for writing.
-    func openForWriting(options: StoreOptions = StoreSettings.shared.options) throws -> any DatabaseStore {
+    func openForWriting() throws -> any DatabaseStore {
         try releaseReserve(for: 128 << 20)
-        return try directory.open(options: options)
+        return try directory.open(options: StoreSettings.shared.options)
     }
 
     /// Returns the files of the database, backup or archive.

@@ -2,12 +2,13 @@ import SystemSupport
 
 extension DatabaseStore {
     /// Compacts a range in steps that fit the free space. Nil stands for the start or the end of the store.
+    /// - Parameter isIdle: whether nothing else writes, so that a failed step does no harm and needs no estimate.
     /// - Throws: ``StoreError``. If it `isOutOfSpace`, every value is unchanged and the store still accepts writes.
-    package func compactWithinFreeSpace(from: [UInt8]?, to: [UInt8]?) throws {
+    package func compactWithinFreeSpace(from: [UInt8]?, to: [UInt8]?, isIdle: Bool = false) throws {
         let space = counters.compactionSpace
         do {
             var start = from
-            while let end = try endOfStep(from: start, to: to) {
+            while let end = try endOfStep(from: start, to: to, isIdle: isIdle) {
                 try compact(from: start, to: end)
                 start = end
             }
@@ -20,14 +21,14 @@ extension DatabaseStore {
     }
 
     /// The key at which the next step ends; nil if the rest fits into one step.
-    private func endOfStep(from: [UInt8]?, to: [UInt8]?) throws -> [UInt8]? {
+    private func endOfStep(from: [UInt8]?, to: [UInt8]?, isIdle: Bool) throws -> [UInt8]? {
         let available = counters.compactionSpace.available
         guard available < DatabaseDirectory.size(of: path) else { return nil }
         // A compaction of all keys writes only live data, and an eighth more for the tables' own structure.
         if from == nil, to == nil, try key(afterLive: available / 9 * 8, from: nil, to: nil) == nil {
             return nil
         }
-        let neighbors = rewrittenNeighbors
+        let neighbors = isIdle ? 0 : rewrittenNeighbors
         guard available > neighbors else { throw counters.compactionSpace.shortage }
         return try key(afterLive: (available - neighbors) / 2, from: from, to: to)
     }

@@ -53,6 +53,6 @@ package struct LiveData {
         return
             "warning: the store has \(CephUnits.bytes(bytes)) without compression, and \(CephUnits.bytes(disk.free)) is free. "
             + "By default, ceph-mon expands the tables as it rewrites them, which can fill this disk. To prevent that, "
-            + "add this line to the [mon] section of the monitor's configuration file before you start it:\n    \(option)"
+            + "set this option, or change its compression, in the [mon] section of the monitor's configuration file:\n    \(option)"
     }
 }

@@ -41,6 +41,20 @@ struct CompactedSizeTests {
         #expect(try Tool.run(store, "compact").errorText.contains(option))
     }
 
+    @Test(arguments: StoreEngine.allCases, [["compact"], ["compact-prefix", "mon_config_key"]])
+    func `The engine is tried although the uncompressed log would not fit`(
+        engine: StoreEngine, command: [String]
+    ) throws {
+        try Tool.run(SmallStore.path, "store-copy", store, "128", engine.rawValue)
+        try BloatedStore.fillWithText(store, megabytes: 24, staysInLog: true)
+        let expected = try Tool.run(store, "list-crc").output
+        try disk.fill(leaving: 9 << 20)
+        let result = try Program.run(Tool.path, [store] + command)
+        #expect(result.status == 0, "\(result.errorText)")
+        #expect(size(of: store) < 6 << 20)
+        #expect(try Tool.run(store, "list-crc").output == expected)
+    }
+
     @Test func `A store whose directory must stay is compressed down to its last level`() throws {
         try makeStore(.rocksdb)
         try Data().write(to: URL(filePath: "\(store)/store.db/notes.txt"))

@@ -27,9 +27,13 @@ package enum BloatedStore {
 
     /// Adds config-keys that compress well, and leaves them in the last level. As under ceph-mon, they are not compressed.
     /// - Parameter rocksDBSettings: an addition to `mon_rocksdb_options`.
-    package static func fillWithText(_ path: String, megabytes: Int, rocksDBSettings: String = "") throws {
+    /// - Parameter staysInLog: whether to leave up to 32 MiB in the write-ahead log instead.
+    package static func fillWithText(
+        _ path: String, megabytes: Int, rocksDBSettings: String = "", staysInLog: Bool = false
+    ) throws {
         var options = StoreOptions()
         options.leveldb.compression = false
+        options.leveldb.writeBufferSize = 32 << 20
         options.rocksdb.settings += ",\(rocksDBSettings)"
         let store = try MonitorDirectory(path: path).open(options: options)
         for key in 0..<megabytes * 4 {
@@ -39,6 +43,6 @@ package enum BloatedStore {
             transaction.put("mon_config_key", "text/\(key)", ByteBuffer(string: text))
             try store.apply(transaction, sync: false)
         }
-        try store.compactAll()
+        if !staysInLog { try store.compactAll() }
     }
 }

@@ -52,11 +52,8 @@ struct CompactPrefix: ParsableCommand, StoreWritingCommand {
 
     func run() throws {
         let prefix = try URLEscape.unescape(prefix)
-        try SizeReport.around("compact-prefix", store, format) {
-            let range = StoreKey.range(of: prefix)
-            let database = try store.openForWriting(options: StoreSettings.shared.compactionOptions)
-            try database.compactWithinFreeSpace(from: range.from, to: range.to)
-        }
+        let range = StoreKey.range(of: prefix)
+        try store.compact(from: range.from, to: range.to, as: "compact-prefix", format)
     }
 }
 
@@ -75,10 +72,18 @@ struct CompactRange: ParsableCommand, StoreWritingCommand {
         let prefix = try URLEscape.unescape(prefix)
         let from = StoreKey(prefix, try URLEscape.unescape(start)).combined
         let to = StoreKey(prefix, try URLEscape.unescape(end)).combined
-        try SizeReport.around("compact-range", store, format) {
-            let database = try store.openForWriting(options: StoreSettings.shared.compactionOptions)
-            try database.compactWithinFreeSpace(from: from, to: to)
+        try store.compact(from: from, to: to, as: "compact-range", format)
+    }
+}
+
+extension StoreArgument {
+    fileprivate func compact(from: [UInt8]?, to: [UInt8]?, as command: String, _ format: FormatOption) throws
+    {
+        let directory = try directory
+        try SizeReport.around(command, self, format) {
+            try directory.compactByEngine(from: from, to: to, options: StoreSettings.shared.options)
         }
+        StoreCompaction(directory, scratch: nil).noteExpansion()
     }
 }
 

@@ -21,22 +21,20 @@ struct CompactionShortage {
 
     func needsScratch(for live: LiveData) -> ToolError {
         failure(
-            "\(facts). Run `monstore-tool \(shellPath) compact --scratch DIR`, with a directory on another disk. "
-                + "The data that it copies there has at most \(CephUnits.bytes(min(live.bytes, size)))")
+            "\(facts). Run `monstore-tool \(shellPath) compact --scratch DIR`, with at most "
+                + "\(scratchSpace(for: min(live.bytes, size))) of space on another disk")
     }
 
     func scratchIsFull(_ path: String) -> ToolError {
         let free = CephUnits.bytes(DiskSpace(of: path)?.free ?? 0)
         return failure(
-            "\(path) has \(free) free, which is too little for the compacted store. Its data has at most \(CephUnits.bytes(size))"
+            "\(path) has only \(free) free; the compacted store needs more, at most \(scratchSpace(for: size))"
         )
     }
 
     func needsLargerDisk(compacted: UInt64) -> ToolError {
         failure(
-            "\(facts). Compacted, it has \(CephUnits.bytes(compacted)), so it needs a larger disk. To move it: "
-                + "(1) monstore-tool \(shellPath) store-copy NEW; "
-                + "(2) mount --bind NEW \(shellPath), also in /etc/fstab, or set mon_data = NEW; (3) start the monitor"
+            "\(facts). Compacted, it has \(CephUnits.bytes(compacted)), so it needs a larger disk. To move it: \(moveSteps)"
         )
     }
 
@@ -44,7 +42,17 @@ struct CompactionShortage {
         failure(
             "the compacted store needs \(CephUnits.bytes(needed)), but only \(CephUnits.bytes(space.certain)) is certain to "
                 + "be free once the old files are deleted. \(space.obstacles.joined(separator: "; ")). "
-                + "Or free space in another way, and run compact again")
+                + "Or free other space and run compact again, or move the store: \(moveSteps)")
+    }
+
+    private var moveSteps: String {
+        "(1) monstore-tool \(shellPath) store-copy NEW; "
+            + "(2) mount --bind NEW \(shellPath), also in /etc/fstab, or set mon_data = NEW; (3) start the monitor"
+    }
+
+    /// Adds the headroom, and a sixteenth for the tables' own structure and for rounding.
+    private func scratchSpace(for data: UInt64) -> String {
+        CephUnits.bytes(data + data / 16 + CompactionSpace.headroom + 1 << 20)
     }
 
     private var size: UInt64 { DatabaseDirectory.size(of: database) }

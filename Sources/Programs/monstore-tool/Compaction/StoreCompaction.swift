@@ -30,7 +30,8 @@ final class StoreCompaction {
         try fits(removeLeftovers)
         // Unlike a move of files, the engine's steps have no moment at which ceph-mon could not open the store.
         if try fits({ try copyInPlace(mayMoveFiles: false) }) == true { return }
-        let hasStepped = try fits(compactInSteps) != nil
+        let hasStepped =
+            try fits { try directory.compactByEngine(from: nil, to: nil, options: settings.options) } != nil
         // LevelDB leaves the tables of its last level as they are.
         if hasStepped, directory.engine == .rocksdb { return }
         // The steps may have freed enough space.
@@ -65,7 +66,7 @@ final class StoreCompaction {
 
     /// The size below which a copy replaces the store; nil for any size, because the operator has asked for another format.
     private var sizeToBeat: UInt64? {
-        settings.givenOptions.isEmpty ? DatabaseDirectory.size(of: database) : nil
+        settings.choosesTableFormat ? nil : DatabaseDirectory.size(of: database)
     }
 
     private func finishMove() throws {
@@ -118,13 +119,6 @@ final class StoreCompaction {
             StoreExchange.discard(exchange.oldDatabase)
         }
         return true
-    }
-
-    private func compactInSteps() throws {
-        // Opening turns the logs into tables.
-        let space = CompactionSpace(database: database)
-        guard space.available > 0 else { throw SystemError("open", database, .noSpace) }
-        try directory.open(options: settings.compactionOptions).compactWithinFreeSpace(from: nil, to: nil)
     }
 
     /// - Returns: the size of the copy.
