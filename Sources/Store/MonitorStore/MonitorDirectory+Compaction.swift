@@ -12,6 +12,10 @@ extension MonitorDirectory {
         }
         var options = options
         options.rocksdb.rewritesLastLevel = true
+        // As in ceph-kvstore-tool, level 0 is first compressed by itself, which frees space for merging it with the last level.
+        options.rocksdb.settings += ",level_compaction_dynamic_level_bytes=false"
+        // Neither may take the space that the requested compaction needs.
+        options.rocksdb.settings += ",disable_auto_compactions=true,allow_fallocate=false"
         guard engine == .leveldb else {
             return try open(options: options).compactWithinFreeSpace(from: from, to: to, isIdle: true)
         }
