@@ -21,7 +21,7 @@ public final class RocksDBBuilder: DatabaseBuilder {
 
     deinit {
         // Close the database before its directory is removed.
-        try? writer?.wait()
+        writer?.wait()
         writer = nil
     }
 
