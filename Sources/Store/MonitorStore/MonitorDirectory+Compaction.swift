@@ -7,24 +7,30 @@ extension MonitorDirectory {
     /// Compression may shrink the logs and tables to a fraction, so no estimate refuses the attempt.
     /// - Throws: ``StoreError``. If it `isOutOfSpace`, every value is unchanged.
     package func compactByEngine(from: [UInt8]?, to: [UInt8]?, options: StoreOptions) throws {
-        guard DiskSpace(of: database)?.free ?? .max > CompactionSpace.headroom else {
-            throw CompactionSpace(database: database).shortage
-        }
-        var options = options
-        options.rocksdb.rewritesLastLevel = true
-        // As in ceph-kvstore-tool, level 0 is first compressed by itself, which frees space for merging it with the last level.
-        options.rocksdb.settings += ",level_compaction_dynamic_level_bytes=false"
-        // Neither may take the space that the requested compaction needs.
-        options.rocksdb.settings += ",disable_auto_compactions=true,allow_fallocate=false"
-        guard engine == .leveldb else {
-            return try open(options: options).compactWithinFreeSpace(from: from, to: to, isIdle: true)
-        }
+        let space = CompactionSpace(database: database)
+        guard DiskSpace(of: database)?.free ?? .max > CompactionSpace.headroom else { throw space.shortage }
         do {
+            switch engine {
             // LevelDB makes small steps by itself.
-            try open(options: options).compact(from: from, to: to)
+            case .leveldb: try open(options: options).compact(from: from, to: to)
+            case .rocksdb: try compactRocksDB(from: from, to: to, options: options.rocksdb)
+            }
         } catch let error as StoreError where error.isOutOfSpace {
-            try? DatabaseRewrite.tidy(path: database)
-            throw error
+            if engine == .leveldb { try? DatabaseRewrite.tidy(path: database) }
+            // Only now do the sizes exclude the unfinished tables.
+            throw space.shortage
         }
+    }
+
+    private func compactRocksDB(from: [UInt8]?, to: [UInt8]?, options: RocksDBOptions) throws {
+        var options = options
+        // A small range would need the space of a whole table, and gain nothing.
+        options.rewritesLastLevel = from == nil && to == nil
+        // As in ceph-kvstore-tool, level 0 is first compressed by itself, which frees space for merging it with the last level.
+        options.settings += ",level_compaction_dynamic_level_bytes=false"
+        // Neither may take the space that the requested compaction needs.
+        options.settings += ",disable_auto_compactions=true,allow_fallocate=false"
+        try RocksDBStore(path: database, options: options).compactWithinFreeSpace(
+            from: from, to: to, isIdle: true)
     }
 }

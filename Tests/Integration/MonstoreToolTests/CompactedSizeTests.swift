@@ -55,6 +55,15 @@ struct CompactedSizeTests {
         #expect(try Tool.run(store, "list-crc").output == expected)
     }
 
+    @Test func `A prefix of a compacted store needs no space for its table`() throws {
+        try Tool.run(SmallStore.path, "store-copy", store, "128", "rocksdb")
+        try BloatedStore.fill(store, live: 8, rounds: 1)
+        try Tool.run(store, "compact")
+        try disk.fill(leaving: 12 << 20)
+        let result = try Tool.run(store, "compact-prefix", "logm")
+        #expect(result.status == 0, "\(result.errorText)")
+    }
+
     @Test func `A store whose directory must stay is compressed down to its last level`() throws {
         try makeStore(.rocksdb)
         try Data().write(to: URL(filePath: "\(store)/store.db/notes.txt"))

@@ -32,10 +32,9 @@ final class StoreCompaction {
         if try fits({ try copyInPlace(mayMoveFiles: false) }) == true { return }
         let hasStepped =
             try fits { try directory.compactByEngine(from: nil, to: nil, options: settings.options) } != nil
-        // LevelDB leaves the tables of its last level as they are.
+        // The engines leave some tables as they are, but may have freed enough space for a copy.
+        if try fits({ try copyInPlace(mayMoveFiles: !hasStepped) }) == true { return }
         if hasStepped, directory.engine == .rocksdb { return }
-        // The steps may have freed enough space.
-        if try fits({ try copyInPlace(mayMoveFiles: true) }) == true { return }
         if let scratch { return try copy(through: scratch) }
         guard hasStepped else { throw try CompactionShortage(directory).needsScratch(for: liveData()) }
         guard settings.options.leveldb.bloomSize == 0 else { return }
