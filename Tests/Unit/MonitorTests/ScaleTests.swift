@@ -156,7 +156,7 @@ import Testing
     func `a minute of changes makes about as many epochs as in Ceph, and delays no other cause`(
         osds: Int, cause: EpochBudget.Cause
     ) {
-        let terms = EpochBudget.Terms(interval: .seconds(1), upOSDs: osds)
+        let terms = EpochBudget.Terms(interval: .seconds(1), osds: osds)
         var (budget, now, epochs) = (EpochBudget(), Duration.zero, 0)
         while now < .seconds(60) {
             now += max(budget.delay(for: cause, at: now, terms), .milliseconds(10))
@@ -167,6 +167,19 @@ import Testing
         for other in EpochBudget.Cause.allCases where other != cause {
             #expect(budget.delay(for: other, at: now, terms) == .zero)
         }
+    }
+
+    @Test func `epochs are paced while all OSDs are down`() throws {
+        try #require(try world.monitor.ask("osd down", ["ids": .strings(["0", "1", "2"])]).code == 0)
+        try #require(world.map.upOSDCount == 0)
+        let (first, session) = (world.map.epoch, client())
+        for round in 0..<1000 {
+            send(
+                #"{"prefix": "osd blocklist", "blocklistop": "add", "addr": "10.0.0.1:0/\#(round + 1)"}"#,
+                from: session)
+            try world.environment.advance(by: .milliseconds(10))
+        }
+        #expect((10...50).contains(world.map.epoch - first))
     }
 
     @Test func `the budgets follow the memory target, unless their own options are set`() {

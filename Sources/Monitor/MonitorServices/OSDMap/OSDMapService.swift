@@ -170,7 +170,7 @@ package final class OSDMapService: ServiceState, PaxosService {
     }
 
     private var budgetTerms: EpochBudget.Terms {
-        .init(interval: context.tunables.proposeInterval, upOSDs: facts.up)
+        .init(interval: context.tunables.proposeInterval, osds: facts.osds)
     }
 
     package var gathersChanges: Bool { !overrides.isSearching }

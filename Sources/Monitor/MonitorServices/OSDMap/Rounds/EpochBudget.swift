@@ -6,8 +6,8 @@ import Consensus
 /// An epoch may always follow about one interval after the previous one, as in Ceph. An earlier one takes a token. Each cause has
 /// tokens of its own, so that a backfill does not delay a command or a failure.
 ///
-/// Both the burst and the rate follow the number of OSDs that must apply an epoch, so a cluster without
-/// running OSDs never waits.
+/// Both the burst and the rate follow the number of OSDs that must apply an epoch. An OSD that is down counts too, because
+/// it fetches every epoch before it boots. A cluster without OSDs never waits.
 struct EpochBudget {
     /// The reasons for an epoch, most urgent first.
     enum Cause: CaseIterable {
@@ -27,12 +27,12 @@ struct EpochBudget {
     struct Terms {
         /// `paxos_propose_interval`
         let interval: Duration
-        let upOSDs: Int
+        let osds: Int
 
         /// The time between epochs under sustained change. Even three OSDs fall behind at much more than Ceph's pace.
-        fileprivate var spacing: Duration { interval.scaled(by: Double(upOSDs) / Double(upOSDs + 1)) }
+        fileprivate var spacing: Duration { interval.scaled(by: Double(osds) / Double(osds + 1)) }
         /// The epochs of a burst: about 30 for a few OSDs, so that a short script never waits, and 2 for thousands.
-        fileprivate var tokens: Double { 2 + 600 / Double(20 + upOSDs) }
+        fileprivate var tokens: Double { 2 + 600 / Double(20 + osds) }
     }
 
     /// Under sustained change, a token returns after this many intervals.
