@@ -94,6 +94,24 @@ package final class Connection: Sendable {
         }
     }
 
+    /// Ends a session whose peer has left too many messages unacknowledged. The peer sees a new session next, as if this
+    /// side had restarted. Nothing else bounds the queue of a lossless session.
+    /// - Parameter mayLoseMessages: asked only if the backlog is too large.
+    /// - Returns: whether the connection was closed.
+    package func closeIfBackedUp(mayLoseMessages: () -> Bool) -> Bool {
+        let limits = messenger.configuration
+        let isBackedUp = state.withLockedValue { state in
+            let most =
+                state.phase == .ready ? limits.maximumQueuedMessages : limits.maximumMessagesWithoutSocket
+            let backlog = state.session.backlog
+            return !state.isLossy && (backlog.count >= most || backlog.bytes >= limits.maximumQueuedBytes)
+        }
+        guard isBackedUp, mayLoseMessages() else { return false }
+        messenger.log(1, "closing \(self): the peer does not acknowledge its messages")
+        messenger.close(self, notifying: .lossy)
+        return true
+    }
+
     /// Writes the queued messages before it returns, if called on the socket's event loop. ``send(_:)`` alone writes them after
     /// the current task, together with later ones.
     package func flush() {

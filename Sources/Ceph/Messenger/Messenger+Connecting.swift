@@ -168,7 +168,7 @@ extension Messenger {
         let known = Set(known.map(registryKey))
         for connection in connections where connection.peerType == .mon {
             let isLost = connection.state.withLockedValue { $0.phase != .ready }
-            if isLost, !known.contains(connection.peerAddresses) { close(connection, notifying: nil) }
+            if isLost, !known.contains(connection.peerAddresses) { close(connection, notifying: .lossy) }
         }
     }
 

@@ -29,6 +29,9 @@ package struct MessengerConfiguration: Sendable {
     package var maximumMessageSize: UInt64 = 256 << 20
     /// A lossy connection is closed when more messages than this are queued for its peer.
     package var maximumQueuedMessages = 20_000
+    /// The same limit for ``Connection/closeIfBackedUp(mayLoseMessages:)`` while the peer is unreachable, when no message is
+    /// in flight. It has space for the messages of several elections.
+    package var maximumMessagesWithoutSocket = 128
     /// The backlog in bytes above which the peer of a lossy connection must catch up, or is closed.
     package var maximumQueuedBytes = 64 << 20
     /// The backlog of all lossy connections above which those without progress are closed.

@@ -133,6 +133,14 @@ extension QuorumMember {
         }
     }
 
+    /// Whether a peer is this monitor's leader or one of its peons. Only an election resends their lost messages, and
+    /// ceph-mon aborts on a gap in Paxos. Their queue needs no limit, because the quorum ends if they stop reading. All
+    /// other messages between monitors are repeated after a timeout.
+    package func needsEveryMessage(to addresses: EntityAddressVector) -> Bool {
+        guard let peer = rank(of: addresses) else { return false }
+        return isLeader ? quorum.contains(peer) : isPeon && peer == leader
+    }
+
     /// Handles a broken connection to or from another monitor.
     package func peerReset(_ addresses: EntityAddressVector) { peers.peerReset(addresses) }
 

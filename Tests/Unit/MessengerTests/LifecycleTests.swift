@@ -95,6 +95,7 @@ import Testing
         monitor.giveUpMonitors(except: [])
         #expect(stopped.isClosed)
         #expect(!running.isClosed)
+        try await served.wait { $0.resets.contains(.lossy) }
         for messenger in [peer, monitor] { await messenger.shutdown() }
     }
 

@@ -22,6 +22,9 @@ struct MessengerSession: Sendable {
     /// Messages sent over a socket that broke before they were acknowledged. They are resent before the queue.
     private(set) var requeued = CircularBuffer<Sent>()
 
+    /// The size of the messages in ``sent`` and ``requeued``, as far as it is known.
+    private var unconfirmedBytes = 0
+
     /// msgr v2: the two sides' cookies for the session; 0 before there is one.
     var clientCookie: UInt64 = 0
     var serverCookie: UInt64 = 0
@@ -32,18 +35,28 @@ struct MessengerSession: Sendable {
 
     var hasMessages: Bool { !queue.isEmpty || !requeued.isEmpty }
 
+    /// All messages that the session keeps for its peer, sent or not.
+    var backlog: (count: Int, bytes: Int) {
+        (queue.count + sent.count + requeued.count, queue.bytes + unconfirmedBytes)
+    }
+
     /// The next message to send, and its number.
     mutating func next(isLossy: Bool) -> Sent? {
-        guard let item = requeued.popFirst()?.item ?? queue.popFirst() else { return nil }
+        let repeated = requeued.popFirst()?.item
+        unconfirmedBytes -= repeated?.size ?? 0
+        guard let item = repeated ?? queue.popFirst() else { return nil }
         outSeq &+= 1
         let next = Sent(seq: outSeq, item: item)
-        if !isLossy { sent.append(next) }
+        if !isLossy {
+            sent.append(next)
+            unconfirmedBytes += item.size
+        }
         return next
     }
 
     /// Records that the peer has received everything up to `seq`.
     mutating func acknowledge(_ seq: UInt64) {
-        while let first = sent.first, first.seq <= seq { sent.removeFirst() }
+        while let first = sent.first, first.seq <= seq { unconfirmedBytes -= sent.removeFirst().item.size }
     }
 
     /// Counts a received message. Numbers may be skipped, but none comes twice.
@@ -64,7 +77,9 @@ struct MessengerSession: Sendable {
 
     /// Resumes over a new socket with a peer that has received everything up to `acknowledged`.
     mutating func resume(acknowledged: UInt64) {
-        while let first = requeued.first, first.seq <= acknowledged { requeued.removeFirst() }
+        while let first = requeued.first, first.seq <= acknowledged {
+            unconfirmedBytes -= requeued.removeFirst().item.size
+        }
         outSeq = acknowledged
     }
 

@@ -54,6 +54,7 @@ extension MessageEnvelope {
     }
 
     fileprivate var heldBytes: Int {
+        if let sync = body.as(MMonSync.self) { return sync.chunk.readableBytes }
         guard let maps = body.as(MOSDMap.self) else { return body.data.readableBytes }
         return [maps.maps, maps.incrementalMaps].reduce(0) { sum, maps in
             maps.elements.reduce(sum) { $0 + $1.value.readableBytes }

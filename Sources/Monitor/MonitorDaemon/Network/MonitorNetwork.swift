@@ -46,14 +46,24 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     // MARK: MessageTransport
 
     func send(_ message: MessageEnvelope, toMonitor addresses: EntityAddressVector) {
-        guard let connection = messenger?.connect(to: addresses, type: .mon) else { return }
+        guard let messenger else { return }
+        var connection = messenger.connect(to: addresses, type: .mon)
+        if closeIfBackedUp(connection) { connection = messenger.connect(to: addresses, type: .mon) }
         connection.send(message)
         // The peons apply a commit and reply to their clients while the leader does the same, not afterwards.
         if message.body.as(MMonPaxos.self)?.op == .commit { connection.flush() }
     }
 
     func send(_ message: MessageEnvelope, on connection: ConnectionID) {
-        connections.withLockedValue { $0[connection.rawValue] }?.send(message)
+        guard let connection = connections.withLockedValue({ $0[connection.rawValue] }),
+            !closeIfBackedUp(connection)
+        else { return }
+        connection.send(message)
+    }
+
+    /// Bounds the queue to a monitor that is down, unreachable or not reading.
+    private func closeIfBackedUp(_ connection: Connection) -> Bool {
+        connection.closeIfBackedUp { !monitor.member.needsEveryMessage(to: connection.peerAddresses) }
     }
 
     func close(_ connection: ConnectionID) {
