@@ -171,8 +171,10 @@ package final class Monitor {
     private func tick() {
         member.tick()
         sessionTable.tick()
+        manager.dropAbandonedCommands()
         serviceHost.tickWhenActive()
-        guard isInQuorum else { return }
+        // A new attempt drops the requests whose clients have left, and lets the others wait again.
+        guard isInQuorum else { return gate.wakeQuorumWaiters(.again) }
         turns.begin(.step("the tick", of: "the monitor"))
         MonitorMetadataStore(monitor: self).proposeFingerprintIfMissing()
         chooseVersion()

@@ -224,6 +224,22 @@ import Testing
         #expect(monitor.isInQuorum && told(session).contains(.monCommandAck))
     }
 
+    @Test func `Without a quorum, a waiting request is released when its client leaves`() throws {
+        let (leaving, staying) = (
+            try client("x", caps: "allow r"), try client("y", caps: "allow r", number: 8)
+        )
+        monitor.turn { monitor.member.joinElection() }
+        let command = MMonCommand(fsid: monitor.monmap.fsid, command: [#"{"prefix":"health"}"#])
+        for session in [leaving, staying] {
+            monitor.receive(MessageEnvelope(command, tid: 5), on: session.connection)
+        }
+        let waiting = monitor.operations.count
+        monitor.sessionClosed(leaving.connection)
+        try environment.advance(by: .seconds(6))
+        try #require(!monitor.isInQuorum)
+        #expect(monitor.operations.count == waiting - 1)
+    }
+
     @Test func `A reply to a forwarded request is accepted only from the current leader and epoch`() throws {
         let client = try client("asks", caps: "allow *")
         for (name, port) in [("b", 3302), ("c", 3304)] {

@@ -8,6 +8,7 @@ import NIOCore
 /// A client's command that the manager executes.
 struct ProxiedCommand {
     let message: MMonCommand
+    let request: Request
     /// The size of its message in bytes.
     let size: Int
     let done: (CommandReply) -> Void
@@ -19,7 +20,7 @@ struct ProxiedCommand {
 extension ManagerClient {
     /// Sends a command to the active manager, or queues it until there is one.
     /// - Throws: ``CommandError`` if the pending commands would exceed their size limit.
-    func start(_ message: MMonCommand, _ done: @escaping (CommandReply) -> Void) throws {
+    func start(_ message: MMonCommand, of request: Request, _ done: @escaping (CommandReply) -> Void) throws {
         var payload = CephEncoder()
         _ = message.encodePayload(into: &payload)
         let size = payload.buffer.readableBytes + message.data.readableBytes
@@ -28,12 +29,20 @@ extension ManagerClient {
         }
         commandBytes += size
         lastCommand &+= 1
-        let command = ProxiedCommand(message: message, size: size, done: done)
+        let command = ProxiedCommand(message: message, request: request, size: size, done: done)
         commands[lastCommand] = command
         if link != nil {
             send(command, lastCommand)
         } else {
             environment.log(5, .mon, "no manager session; queuing the command \(message.command)")
+        }
+    }
+
+    /// Drops the commands whose clients have left. While there is no manager, they would fill the clients' budget.
+    func dropAbandonedCommands() {
+        for (tid, command) in commands where command.request.isAbandoned {
+            commands[tid] = nil
+            commandBytes -= command.size
         }
     }
 
@@ -95,7 +104,7 @@ extension Command<Monitor> {
             guard let message = call.request.message.body as? MMonCommand else {
                 throw CommandError(.invalid, "command not known")
             }
-            try monitor.manager.start(message) { call.reply($0) }
+            try monitor.manager.start(message, of: call.request) { call.reply($0) }
             return .later
         }.described(by: description)
     }

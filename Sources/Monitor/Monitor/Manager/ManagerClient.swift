@@ -40,7 +40,7 @@ package final class ManagerClient {
     private var lastAttempt: Duration?
     private var retryTimer: TimerID?
 
-    // Commands that wait for the manager's reply, by transaction ID.
+    // Commands that wait for the manager's reply, by transaction ID. `mostBytes` bounds them.
     var commands: [UInt64: ProxiedCommand] = [:]
     var lastCommand: UInt64 = 0
     /// The total size of the messages in ``commands``, in bytes.

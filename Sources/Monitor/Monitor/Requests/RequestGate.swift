@@ -14,6 +14,7 @@ final class RequestGate: MonitorComponent {
     unowned let monitor: Monitor
     /// The request whose handler is running.
     private(set) var currentRequest: Request?
+    /// Bounded by the senders' budgets (``MemoryBudget``). Each tick drops the requests of closed sessions.
     private var waitingForQuorum = Waiters()
 
     init(monitor: Monitor) { self.monitor = monitor }

@@ -268,4 +268,14 @@ import Testing
         #expect(answers(to: client).count { $0.ack.result == 0 } == 9)
         #expect(monitor.manager.commandBytes == 0)
     }
+
+    @Test func `a command that waits for a manager is dropped when its client leaves`() throws {
+        let (leaving, staying) = (try client(7), try client(8))
+        for session in [leaving, staying] { send(#"{"prefix": "pg stat"}"#, from: session) }
+        monitor.sessionClosed(leaving.connection)
+        try environment.advance(by: .seconds(6))
+        #expect(monitor.manager.commandBytes == 63)
+        try activate()
+        #expect(told(MMgrCommand.self).count == 1)
+    }
 }
