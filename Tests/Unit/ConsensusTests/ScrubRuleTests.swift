@@ -279,10 +279,13 @@ import Testing
         #expect(replica.takeSent() == (isElected ? [] : ["result to 0"]))
     }
 
-    @Test func `a store that cannot be scrubbed stops its member`() throws {
+    @Test func `a member whose store cannot be scrubbed sends no result, and stays in the quorum`() throws {
         let replica = try recovered("b")
         replica.reader.isBroken = true
         replica.receive(MMonScrub(version: 3), from: 0)
-        #expect(replica.failures == ["cannot scrub the store: bad block"])
+        #expect(replica.failures.isEmpty)
+        #expect(replica.member.isInQuorum)
+        #expect(replica.clusterLog.last?.contains("cannot read its store for a scrub: bad block") == true)
+        #expect(!replica.takeSent().contains("result to 0"))
     }
 }

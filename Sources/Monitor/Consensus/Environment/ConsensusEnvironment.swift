@@ -11,7 +11,7 @@ package protocol ConsensusEnvironment: BasicEnvironment {
     /// Cancels a timer, if it has neither fired nor been cancelled.
     func cancel(_ timer: TimerID)
 
-    /// The same contents, for a peer's copy. A failed read of ``store`` stops the monitor, and a failed read here does not.
+    /// The same contents, for a scrub or a peer's copy. A failed read of ``store`` stops the monitor, and one here does not.
     var storeForCopies: any KeyValueReader { get }
     /// Why this monitor could not replace its store with a copy, such as a lack of space; nil if it could.
     var repairObstacle: String? { get }

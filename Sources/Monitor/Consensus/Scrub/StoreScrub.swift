@@ -104,7 +104,7 @@ package final class StoreScrub {
                 try member.isLeader ? requestPart() : answerHeldRequest()
                 member.paxos.handleHeldMessages()
             } catch {
-                member.fail("cannot scrub the store: \(error)")
+                giveUp(after: error)
             }
         }
     }
@@ -113,7 +113,7 @@ package final class StoreScrub {
     private func read(_ request: MMonScrub, done: @escaping (ScrubPart) -> Void) throws {
         let prefixes = Set(member.sync.targets).subtracting(ScrubPart.unscrubbed).subtracting(
             member.delegate.prefixesUnknownToPeers)
-        let (cursor, epoch) = (try member.environment.store.makeCursor(), member.electionEpoch)
+        let (cursor, epoch) = (try member.environment.storeForCopies.makeCursor(), member.electionEpoch)
         isReading = true
         member.environment.read(from: cursor) {
             try ScrubPart(after: request.key, count: request.keyCount, prefixes: prefixes, from: $0)
@@ -123,10 +123,17 @@ package final class StoreScrub {
             member.turn {
                 switch result {
                 case .success(let part): done(part)
-                case .failure(let error): member.fail("cannot scrub the store: \(error)")
+                case .failure(let error): giveUp(after: error)
                 }
             }
         }
+    }
+
+    /// The quorum may depend on this monitor, which so far has not needed that part, so it runs until it can be spared.
+    private func giveUp(after error: any Error) {
+        member.clusterLog(.error, "mon.\(member.name) cannot read its store for a scrub: \(error)")
+        if isRunning { end() }
+        member.repair.plan(.partlyUnreadable)
     }
 
     func handle(_ message: MMonScrub, from peer: Int) {
