@@ -109,6 +109,7 @@ package final class MonitorDaemon: @unchecked Sendable {
             guard let monitor = self.monitor else { return }
             monitor.start()
             self.keepRepairSettings(of: monitor)
+            self.watchCompactions()
             self.watchForStalls(messenger)
         }.get()
         watchDisk()
@@ -135,7 +136,7 @@ package final class MonitorDaemon: @unchecked Sendable {
         do {
             guard try await isFinished.futureResult.get() else { return false }
             note("done compacting")
-        } catch let error as StoreError where error.isOutOfSpace {
+        } catch let error as StoreError where error.isOutOfSpace || error.isUnreadableBlock {
             note("\(error); starting without a compaction")
         }
         return true

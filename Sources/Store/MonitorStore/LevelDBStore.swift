@@ -1,14 +1,12 @@
 import CLevelDB
-import CLevelDBFiles
 import CephEncoding
 import NIOCore
 
 /// A store that is open for writing through the LevelDB library, which holds the directory's lock meanwhile.
 ///
-/// Any thread may read and write: nothing here changes after `init`, and LevelDB does its own locking.
+/// Any thread may read and write: nothing here changes after `init`, and the instances do their own locking.
 public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
-    private let database: OpaquePointer
-    private let resources: LevelDBResources
+    private let instances: LevelDBSuccession
     private let readOptions: OpaquePointer
     private let asyncWrite: OpaquePointer
     private let syncedWrite: OpaquePointer
@@ -26,14 +24,7 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
         try StoreHolder.refuse(path)
         try MoveRecord.refuse(path)
         try DatabaseDirectory.refuseOther(than: .leveldb, path)
-        if options.paranoid { try LogReplayCheck.run(on: path)?.trimTornTails() }
-        let resources = LevelDBResources(options, path: path)
-        let opened = try LevelDBStore.call { leveldb_open(resources.options, path.cephCString, $0) }
-        guard let opened else {
-            throw StoreError(.inputOutput, "\(path): LevelDB failed to open the database")
-        }
-        database = opened
-        self.resources = resources
+        instances = try LevelDBSuccession(path: path, options: options, fault: counters.compactionFault)
         readOptions = leveldb_readoptions_create()
         leveldb_readoptions_set_verify_checksums(readOptions, 1)
         asyncWrite = leveldb_writeoptions_create()
@@ -45,16 +36,18 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
         leveldb_writeoptions_destroy(syncedWrite)
         leveldb_writeoptions_destroy(asyncWrite)
         leveldb_readoptions_destroy(readOptions)
-        leveldb_close(database)
     }
 
     public func value(of key: StoreKey) throws -> ByteBuffer? {
         let combined = key.combined
         var length = 0
+        let instance = instances.current
+        defer { withExtendedLifetime(instance) {} }
         let found = try counters.gets.measure {
-            try Self.call { error in
+            try LevelDB.call { error in
                 combined.withUnsafeBytes { bytes in
-                    leveldb_get(database, readOptions, bytes.charPointer, bytes.count, &length, error)
+                    leveldb_get(
+                        instance.database, readOptions, bytes.charPointer, bytes.count, &length, error)
                 }
             }
         }
@@ -66,9 +59,11 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
     public func write(_ batch: borrowing WriteBatch, sync: Bool) throws {
         let native = leveldb_writebatch_create()
         defer { leveldb_writebatch_destroy(native) }
+        var size = LevelDBSuccession.Batch(operations: batch.operations.count)
         for operation in batch.operations {
             switch operation {
             case .put(let key, let value):
+                size.bytes += key.count + value.readableBytes
                 key.withUnsafeBytes { key in
                     value.withUnsafeReadableBytes { value in
                         leveldb_writebatch_put(
@@ -76,15 +71,18 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
                     }
                 }
             case .erase(let key):
+                size.bytes += key.count
                 key.withUnsafeBytes { leveldb_writebatch_delete(native, $0.charPointer, $0.count) }
             }
         }
-        try write(native, sync: sync)
+        try write(native, of: size, sync: sync)
     }
 
-    private func write(_ batch: OpaquePointer?, sync: Bool) throws {
+    private func write(_ batch: OpaquePointer?, of size: LevelDBSuccession.Batch, sync: Bool) throws {
         func write() throws {
-            try Self.call { leveldb_write(database, sync ? syncedWrite : asyncWrite, batch, $0) }
+            try instances.write(size) { database in
+                try LevelDB.call { leveldb_write(database, sync ? syncedWrite : asyncWrite, batch, $0) }
+            }
         }
         if sync {
             try counters.syncedWrites.measure(write)
@@ -100,6 +98,7 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
     public final class BatchWriter {
         private let store: LevelDBStore
         private let batch: OpaquePointer = leveldb_writebatch_create()
+        private var size = LevelDBSuccession.Batch()
 
         init(_ store: LevelDBStore) { self.store = store }
 
@@ -111,25 +110,33 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
         ///   - value: the bytes of the value.
         public func put(_ key: UnsafeRawBufferPointer, _ value: UnsafeRawBufferPointer) {
             leveldb_writebatch_put(batch, key.charPointer, key.count, value.charPointer, value.count)
+            size.operations += 1
+            size.bytes += key.count + value.count
         }
 
         /// Writes the puts added since the last commit.
         public func commit(sync: Bool) throws {
-            try store.write(batch, sync: sync)
+            try store.write(batch, of: size, sync: sync)
             leveldb_writebatch_clear(batch)
+            size = LevelDBSuccession.Batch()
         }
     }
 
     public func compact(from: [UInt8]?, to: [UInt8]?) throws {
         if from == nil && to == nil { counters.compactions.add() } else { counters.rangeCompactions.add() }
-        from.withOptionalBytes { from in
-            to.withOptionalBytes { to in
-                leveldb_compact_range(
-                    database, from?.charPointer, from?.count ?? 0, to?.charPointer, to?.count ?? 0)
+        if let instance = instances.compacting {
+            instance.use { database in
+                from.withOptionalBytes { from in
+                    to.withOptionalBytes { to in
+                        leveldb_compact_range(
+                            database, from?.charPointer, from?.count ?? 0, to?.charPointer, to?.count ?? 0)
+                    }
+                }
             }
+            // LevelDB reports a failed compaction with the next write.
+            try write(WriteBatch(), sync: true)
         }
-        // LevelDB reports a failed compaction with the next write.
-        try write(WriteBatch(), sync: true)
+        if let fault = counters.compactionFault.error { throw fault }
     }
 
     public func approximateSize(from: [UInt8], to: [UInt8]) -> UInt64 {
@@ -140,50 +147,42 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
                 var ends: [UnsafePointer<CChar>?] = [to.charPointer]
                 var startCounts = [from.count]
                 var endCounts = [to.count]
-                leveldb_approximate_sizes(database, 1, &starts, &startCounts, &ends, &endCounts, &size)
+                instances.current.use {
+                    leveldb_approximate_sizes($0, 1, &starts, &startCounts, &ends, &endCounts, &size)
+                }
             }
         }
         return size
     }
 
     public func property(_ name: String) -> String? {
-        guard let text = leveldb_property_value(database, name) else { return nil }
+        guard let text = instances.current.use({ leveldb_property_value($0, name) }) else { return nil }
         defer { leveldb_free(text) }
         return String(cString: text)
     }
 
-    public func makeCursor() throws -> any StoreCursor { Cursor(self) }
-
-    /// Runs a function of the C interface and throws what it reports.
-    private static func call<R>(_ body: (UnsafeMutablePointer<UnsafeMutablePointer<CChar>?>) -> R) throws -> R
-    {
-        var error: UnsafeMutablePointer<CChar>?
-        let result = body(&error)
-        guard let error else { return result }
-        defer { leveldb_free(error) }
-        throw StoreError(levelDBMessage: String(cephCString: error))
-    }
+    public func makeCursor() throws -> any StoreCursor { Cursor(instances.current) }
 
     private final class Cursor: StoreCursor {
-        private let store: LevelDBStore
+        private let instance: LevelDBInstance
         private let snapshot: OpaquePointer
         private let options: OpaquePointer
         private let iterator: OpaquePointer
 
-        init(_ store: LevelDBStore) {
-            self.store = store
-            snapshot = leveldb_create_snapshot(store.database)
+        init(_ instance: LevelDBInstance) {
+            self.instance = instance
+            snapshot = leveldb_create_snapshot(instance.database)
             options = leveldb_readoptions_create()
             leveldb_readoptions_set_verify_checksums(options, 1)
             leveldb_readoptions_set_fill_cache(options, 0)
             leveldb_readoptions_set_snapshot(options, snapshot)
-            iterator = leveldb_create_iterator(store.database, options)
+            iterator = leveldb_create_iterator(instance.database, options)
         }
 
         deinit {
             leveldb_iter_destroy(iterator)
             leveldb_readoptions_destroy(options)
-            leveldb_release_snapshot(store.database, snapshot)
+            leveldb_release_snapshot(instance.database, snapshot)
         }
 
         var isValid: Bool { leveldb_iter_valid(iterator) != 0 }
@@ -206,7 +205,7 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
 
         /// LevelDB's iterator skips a corrupt block and stays valid, so its status is checked after every move.
         private func check() throws {
-            try LevelDBStore.call { leveldb_iter_get_error(iterator, $0) }
+            try LevelDB.call { leveldb_iter_get_error(iterator, $0) }
         }
 
         var rawKey: UnsafeRawBufferPointer {
@@ -218,44 +217,6 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
             var count = 0
             return UnsafeRawBufferPointer(start: leveldb_iter_value(iterator, &count), count: count)
         }
-    }
-}
-
-/// LevelDB's options and the objects that they point to, which must outlive the database.
-private final class LevelDBResources {
-    let options: OpaquePointer = leveldb_options_create()
-    private var cache: OpaquePointer?
-    private var filter: OpaquePointer?
-    private let files: OpaquePointer
-
-    init(_ settings: LevelDBOptions, path: String) {
-        files = leveldb_files_install(UnsafeMutableRawPointer(options), path.cephCString)
-        leveldb_options_set_create_if_missing(options, settings.createIfMissing ? 1 : 0)
-        leveldb_options_set_paranoid_checks(options, settings.paranoid ? 1 : 0)
-        leveldb_options_set_compression(
-            options, Int32(settings.compression ? leveldb_snappy_compression : leveldb_no_compression))
-        if settings.writeBufferSize > 0 {
-            leveldb_options_set_write_buffer_size(options, settings.writeBufferSize)
-        }
-        if settings.blockSize > 0 { leveldb_options_set_block_size(options, settings.blockSize) }
-        if settings.maxOpenFiles > 0 {
-            leveldb_options_set_max_open_files(options, Int32(clamping: settings.maxOpenFiles))
-        }
-        if settings.cacheSize > 0 {
-            cache = leveldb_cache_create_lru(settings.cacheSize)
-            leveldb_options_set_cache(options, cache)
-        }
-        if settings.bloomSize > 0 {
-            filter = leveldb_filterpolicy_create_bloom(Int32(clamping: settings.bloomSize))
-            leveldb_options_set_filter_policy(options, filter)
-        }
-    }
-
-    deinit {
-        leveldb_options_destroy(options)
-        leveldb_files_destroy(files)
-        if let cache { leveldb_cache_destroy(cache) }
-        if let filter { leveldb_filterpolicy_destroy(filter) }
     }
 }
 

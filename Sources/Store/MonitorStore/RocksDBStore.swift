@@ -40,6 +40,7 @@ public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
         }
         database = opened
         self.resources = resources
+        rocksdb_files_opened(resources.files, UnsafeMutableRawPointer(opened))
         readOptions = rocksdb_readoptions_create()
         asyncWrite = rocksdb_writeoptions_create()
         syncedWrite = rocksdb_writeoptions_create()
@@ -50,6 +51,7 @@ public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
         rocksdb_writeoptions_destroy(syncedWrite)
         rocksdb_writeoptions_destroy(asyncWrite)
         rocksdb_readoptions_destroy(readOptions)
+        rocksdb_files_prepare_to_close(resources.files)
         rocksdb_close(database)
     }
 
@@ -89,10 +91,20 @@ public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
             try RocksDB.call { rocksdb_write(database, sync ? syncedWrite : asyncWrite, native, $0) }
         }
         try sync ? counters.syncedWrites.measure(write) : counters.writes.measure(write)
+        noteCompactionFault()
+    }
+
+    private func noteCompactionFault() {
+        guard counters.compactionFault.error == nil,
+            let text = rocksdb_files_compaction_fault(resources.files)
+        else { return }
+        counters.compactionFault.note(StoreError(rocksDBMessage: String(cephCString: text)))
     }
 
     public func compact(from: [UInt8]?, to: [UInt8]?) throws {
         if from == nil && to == nil { counters.compactions.add() } else { counters.rangeCompactions.add() }
+        if let fault = counters.compactionFault.error { throw fault }
+        defer { noteCompactionFault() }
         try RocksDB.call { error in
             error.pointee = from.withOptionalBytes { from in
                 to.withOptionalBytes { to in

@@ -15,6 +15,7 @@ public final class StoreCounters: Sendable {
     /// The engine of the store.
     public let engine: StoreEngine
     package let compactionSpace: CompactionSpace
+    package let compactionFault = CompactionFault()
 
     init(_ engine: StoreEngine, database: String) {
         (self.engine, compactionSpace) = (engine, CompactionSpace(database: database))

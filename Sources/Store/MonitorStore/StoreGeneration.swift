@@ -5,7 +5,7 @@ import SystemSupport
 ///
 /// Both engines replace CURRENT whenever they open a database, and so do all repair tools. A note about one
 /// generation therefore expires as soon as the operator, or Ceph's monitor, has replaced or opened the store.
-package struct StoreGeneration {
+package struct StoreGeneration: Equatable {
     private var bytes = ByteBuffer()
 
     package init?(ofDatabase path: String) {

@@ -73,6 +73,21 @@ import Testing
         }
     }
 
+    @Test func `the sync record stays valid when the monitor itself opens the store again`() throws {
+        var first: (any DatabaseStore)? = try StoreEngine.leveldb.open(database)
+        let witness = try #require(SyncWitness(in: directory.path, database: database, sequence: 4))
+        var batch = WriteBatch()
+        batch.put(StoreKey("test", "more"), ByteBuffer(repeating: 1, count: 100))
+        try first?.write(batch, sync: true)
+        witness.wrote(1, synced: true)
+        first = nil
+        try StoreEngine.leveldb.open(database).write(batch, sync: true)
+        witness.wrote(1, synced: true)
+        #expect(try verify() == 6)
+        #expect(truncate(try file { $0.hasSuffix(".log") }, 0) == 0)
+        #expect(throws: StoreError.self) { try verify() }
+    }
+
     @Test func `the sync record expires when another program opens the store`() throws {
         #expect(truncate(try file { $0.hasSuffix(".log") }, 200) == 0)
         _ = try StoreEngine.leveldb.open(database)

@@ -91,7 +91,7 @@ final class DaemonStore {
     /// - Parameter isStopping: whether the process has been asked to exit.
     /// - Returns: the start of the next run; nil if the process is to exit.
     func close(for change: StoreChange?, isStopping: () -> Bool) async throws -> Handover? {
-        let corruption = database.corruption
+        let corruption = database.corruption ?? (repair == nil ? nil : database.compactionFault)
         if change == .diverged { try files.noteDivergence() }
         guard repair != nil || change != nil || corruption != nil else { return nil }
         guard await database.close(isStopping: isStopping) else {
@@ -100,7 +100,9 @@ final class DaemonStore {
                 "cannot close \(database.path) for self-repair: it is still in use; start the monitor again")
         }
         if change == .partlyUnreadable, corruption == nil {
-            return .partlyUnreadable(badTable ?? "it could not be read for a peer's copy")
+            return .partlyUnreadable(
+                badTable ?? database.compactionFault?.description
+                    ?? "it could not be read for a scrub or a peer's copy")
         }
         guard let repair else { return .corrupt((corruption ?? files.divergence).description) }
         if change == .rebuilt, corruption == nil { return .repaired(try repair.finish(for: name)) }

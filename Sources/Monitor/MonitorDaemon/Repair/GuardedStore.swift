@@ -3,6 +3,8 @@ import NIOConcurrencyHelpers
 import NIOCore
 
 /// The daemon's database. It reports the first sign of corruption, even if the caller ignores the error.
+///
+/// The monitor needs no result of a compaction, so a block that one cannot read is only a ``compactionFault``.
 final class GuardedStore: DatabaseStore, Sendable {
     private struct State {
         var database: (any DatabaseStore)?
@@ -26,6 +28,8 @@ final class GuardedStore: DatabaseStore, Sendable {
 
     /// The first error that showed corruption.
     var corruption: StoreError? { state.withLockedValue { $0.value.corruption } }
+
+    var compactionFault: StoreError? { counters.compactionFault.error }
 
     /// The database for reads whose failure the caller handles.
     var unguarded: any KeyValueReader { (try? database) ?? self }
@@ -76,12 +80,18 @@ final class GuardedStore: DatabaseStore, Sendable {
     }
 
     func compact(from: [UInt8]?, to: [UInt8]?) throws {
+        try compacting { try $0.compact(from: from, to: to) }
+    }
+
+    /// Runs a compaction, and the reads that plan it, on the unguarded database.
+    func compacting(_ body: (any DatabaseStore) throws -> Void) throws {
         runningCompactions.withLockedValue { $0 += 1 }
         defer { runningCompactions.withLockedValue { $0 -= 1 } }
         do {
-            try database.compact(from: from, to: to)
-        } catch {
-            throw noted(error, isRead: false)
+            try body(database)
+        } catch let error as StoreError where error.isUnreadableBlock {
+            counters.compactionFault.note(error)
+            throw error
         }
     }
 

@@ -69,6 +69,24 @@ extension MonitorDaemon {
         }
     }
 
+    /// Must be called on the loop, once the monitor has started. Plans a repair when compactions have stopped.
+    func watchCompactions() {
+        guard daemonStore.repair == nil else { return }
+        loop.scheduleRepeatedTask(initialDelay: .zero, delay: .seconds(1)) { [weak self] task in
+            guard let monitor = self?.monitor, let fault = self?.daemonStore.database.compactionFault else {
+                return
+            }
+            task.cancel()
+            monitor.turn {
+                monitor.clusterLog(
+                    .error,
+                    "mon.\(monitor.name) cannot compact its store: \(fault); the store grows until the quorum can "
+                        + "spare this monitor for self-repair, or until 'monstore-tool repair'")
+                monitor.member.planRepair()
+            }
+        }
+    }
+
     /// Must be called on the loop.
     func saveRepairSettings() -> EventLoopFuture<Void> {
         settingsSaver?.save(repairSettings) ?? loop.makeSucceededVoidFuture()

@@ -4,10 +4,11 @@ import SystemSupport
 
 /// Writes `store_synced` (``SyncedWrites``) after each sync of the database.
 ///
-/// The file is synced only when it is created, so its sequence number may be too low after a power loss, but never too high.
+/// The file is synced only when the database is opened, so its sequence number may be too low after a power loss, but never too high.
 final class SyncWitness {
     private let file: OpenFile
-    private let generation: StoreGeneration
+    private let database: String
+    private var generation: StoreGeneration
     private var sequence: UInt64
     private var log: CurrentLog
     private var logOfLastChange: UInt64 = 0
@@ -18,7 +19,7 @@ final class SyncWitness {
         guard let file = try? OpenFile(overwriting: "\(dataDirectory)/\(SyncedWrites.fileName)", mode: 0o600)
         else { return nil }
         self.file = file
-        (self.generation, self.sequence) = (generation, sequence)
+        (self.database, self.generation, self.sequence) = (database, generation, sequence)
         log = CurrentLog(of: database)
         record()
         // Without this file, a start after a power loss could not tell an unsynced write from corruption.
@@ -28,11 +29,21 @@ final class SyncWitness {
 
     /// Both engines give each operation one sequence number.
     func wrote(_ operations: Int, synced: Bool) {
-        sequence &+= UInt64(operations)
+        let previousLog = log.number
         log.update()
+        if log.number != previousLog { followReopening() }
+        sequence &+= UInt64(operations)
         // An empty write can be all that a new log holds, and it has no sequence number to look for.
         if operations > 0 { logOfLastChange = log.number }
         if synced { record() }
+    }
+
+    /// LevelDB is opened again after a failed compaction, which voids the note. That has synced all earlier writes.
+    private func followReopening() {
+        guard let current = StoreGeneration(ofDatabase: database), current != generation else { return }
+        (generation, logOfLastChange) = (current, 0)
+        record()
+        try? file.sync()
     }
 
     private func record() {

@@ -64,9 +64,9 @@ final class StoreWriter: Sendable {
             store.counters.queuedCompactions.subtract()
             guard !isClosed.withLockedValue(\.self) else { return }
             let error = StoreWriter.catching {
-                guard let prefixes else { return try store.compactWithinFreeSpace(from: nil, to: nil) }
+                guard let prefixes else { return try store.compactUnguarded(from: nil, to: nil) }
                 for range in prefixes.map(StoreKey.range) {
-                    try store.compactWithinFreeSpace(from: range.from, to: range.to)
+                    try store.compactUnguarded(from: range.from, to: range.to)
                 }
             }
             // The lock keeps `close()` from returning during the call.
@@ -134,7 +134,7 @@ final class StoreWriter: Sendable {
         else { return }
         let began = ContinuousClock.now
         // A compaction changes no value. If the disk has failed, the next write reports the error.
-        _ = StoreWriter.catching { try store.compactWithinFreeSpace(from: range.from, to: range.to) }
+        _ = StoreWriter.catching { try store.compactUnguarded(from: range.from, to: range.to) }
         ranges.withLockedValue { $0.noteCompaction(from: began, to: .now) }
     }
 
@@ -147,5 +147,14 @@ final class StoreWriter: Sendable {
         } catch {
             return StoreError(.inputOutput, "\(error)")
         }
+    }
+}
+
+extension DatabaseStore {
+    fileprivate func compactUnguarded(from: [UInt8]?, to: [UInt8]?) throws {
+        guard let guarded = self as? GuardedStore else {
+            return try compactWithinFreeSpace(from: from, to: to)
+        }
+        try guarded.compacting { try $0.compactWithinFreeSpace(from: from, to: to) }
     }
 }

@@ -10,8 +10,10 @@
 #include <atomic>
 #include <cerrno>
 #include <cstring>
+#include <functional>
 #include <memory>
 #include <mutex>
+#include <utility>
 
 using leveldb::Slice;
 using leveldb::Status;
@@ -19,6 +21,10 @@ using leveldb::Status;
 namespace {
 
 Status systemError(const std::string &path) { return Status::IOError(path, strerror(errno)); }
+
+bool hasSuffix(const std::string &path, const std::string &suffix) {
+    return path.size() > suffix.size() && path.compare(path.size() - suffix.size(), suffix.size(), suffix) == 0;
+}
 
 Status syncDirectory(const std::string &path) {
     int directory = open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
@@ -118,7 +124,8 @@ private:
             if (got > 0) {
                 done += static_cast<size_t>(got);
             } else if (errno != EINTR) {
-                return systemError(path);
+                // RocksDB's words, so that a failed read differs from a failed write in the same way for both engines.
+                return systemError("While pread " + path);
             }
         }
         return Status::OK();
@@ -131,15 +138,59 @@ private:
 
 std::atomic<rlim_t> Table::heldCount{0};
 
+/// The flushes and compactions of one instance. LevelDB schedules the next call only when the previous one has ended.
+class BackgroundWork {
+public:
+    void schedule(void (*function)(void *), void *argument) {
+        // The call outlives the database by a moment, so it shares the mutex.
+        auto call = new Call([function, argument, running = running] {
+            std::lock_guard<std::mutex> guard(*running);
+            function(argument);
+        });
+        std::lock_guard<std::mutex> guard(lock);
+        if (isPaused) {
+            held = call;
+        } else {
+            start(call);
+        }
+    }
+
+    void pause() {
+        std::lock_guard<std::mutex> guard(lock);
+        isPaused = true;
+    }
+
+    void resume() {
+        std::lock_guard<std::mutex> guard(lock);
+        isPaused = false;
+        if (held) start(std::exchange(held, nullptr));
+    }
+
+    void waitForRunningCall() { std::lock_guard<std::mutex> guard(*running); }
+
+private:
+    using Call = std::function<void()>;
+
+    static void start(Call *call) {
+        leveldb::Env::Default()->Schedule([](void *call) { (*std::unique_ptr<Call>(static_cast<Call *>(call)))(); }, call);
+    }
+
+    const std::shared_ptr<std::mutex> running = std::make_shared<std::mutex>();
+    std::mutex lock;
+    bool isPaused = false;
+    Call *held = nullptr;
+};
+
 }  // namespace
 
 struct leveldb_files final : leveldb::EnvWrapper {
     explicit leveldb_files(const char *directory) : EnvWrapper(leveldb::Env::Default()), directory(directory) {}
 
     Status NewWritableFile(const std::string &path, leveldb::WritableFile **result) override {
+        *result = nullptr;
+        if (isRetired) return Status::IOError(path, "this instance of the database no longer writes");
         Status status = target()->NewWritableFile(path, result);
-        bool isLog = path.size() > 4 && path.compare(path.size() - 4, 4, ".log") == 0;
-        if (!status.ok() || !isLog) return status;
+        if (!status.ok() || !hasSuffix(path, ".log")) return status;
         auto log = std::make_unique<Log>(*result, failure);
         status = syncDirectory(directory);
         *result = status.ok() ? log.release() : nullptr;
@@ -164,9 +215,56 @@ struct leveldb_files final : leveldb::EnvWrapper {
         return status;
     }
 
+    // A predecessor's cursors may still read tables that the MANIFEST no longer lists.
+    Status RemoveFile(const std::string &path) override {
+        bool isTable = hasSuffix(path, ".ldb") || hasSuffix(path, ".sst");
+        return isRetired || (isSuccessor && isTable) ? Status::OK() : target()->RemoveFile(path);
+    }
+
+    Status LockFile(const std::string &path, leveldb::FileLock **result) override {
+        if (!lock) {
+            Status status = target()->LockFile(path, result);
+            if (!status.ok()) return status;
+            lock.reset(*result, [](leveldb::FileLock *held) { leveldb::Env::Default()->UnlockFile(held); });
+        }
+        *result = lock.get();
+        return Status::OK();
+    }
+
+    Status UnlockFile(leveldb::FileLock *) override {
+        lock.reset();
+        return Status::OK();
+    }
+
+    void Schedule(void (*function)(void *), void *argument) override { background.schedule(function, argument); }
+
+    // LevelDB sleeps only to let a compaction catch up with the writes.
+    void SleepForMicroseconds(int micros) override {
+        if (!isSuccessor) target()->SleepForMicroseconds(micros);
+    }
+
+    void succeed(leveldb_files &predecessor) {
+        predecessor.isRetired = true;
+        predecessor.background.waitForRunningCall();
+        lock = predecessor.lock;
+        isSuccessor = true;
+        background.pause();
+    }
+
+    // LevelDB's destructor waits for the scheduled call. If that begins a compaction first, it fails at its first output.
+    void prepareToClose() {
+        if (isSuccessor) isRetired = true;
+        background.resume();
+    }
+
 private:
     const std::string directory;
     ClosingFailure failure;
+    BackgroundWork background;
+    /// The directory's lock, which all instances of the database share.
+    std::shared_ptr<leveldb::FileLock> lock;
+    bool isSuccessor = false;
+    std::atomic<bool> isRetired{false};
 };
 
 leveldb_files *leveldb_files_install(void *options, const char *directory) {
@@ -175,5 +273,9 @@ leveldb_files *leveldb_files_install(void *options, const char *directory) {
     static_cast<leveldb::Options *>(options)->env = files;
     return files;
 }
+
+void leveldb_files_succeed(leveldb_files *files, leveldb_files *predecessor) { files->succeed(*predecessor); }
+
+void leveldb_files_prepare_to_close(leveldb_files *files) { files->prepareToClose(); }
 
 void leveldb_files_destroy(leveldb_files *files) { delete files; }

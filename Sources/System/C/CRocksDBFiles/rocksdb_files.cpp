@@ -9,8 +9,11 @@
 
 #include <algorithm>
 #include <atomic>
+#include <cerrno>
 #include <chrono>
 #include <cstring>
+#include <mutex>
+#include <thread>
 #include <utility>
 
 using namespace rocksdb;
@@ -87,16 +90,68 @@ public:
 enum class Purpose { other, compaction, infoLog };
 thread_local Purpose nextFile = Purpose::other;
 
+/// Turns automatic compactions off once one has met an unreadable block. RocksDB would repeat that compaction every
+/// second, and stop the writes when too many tables wait for it.
+class Brake {
+public:
+    void noteUnreadable(const Status &error) {
+        std::lock_guard<std::mutex> guard(lock);
+        if (cause.empty()) cause = error.ToString();
+        applyIfDue();
+    }
+
+    const char *firstCause() {
+        std::lock_guard<std::mutex> guard(lock);
+        return cause.empty() ? nullptr : cause.c_str();
+    }
+
+    void attach(DB *opened) {
+        std::lock_guard<std::mutex> guard(lock);
+        database = opened;
+        applyIfDue();
+    }
+
+    void detach() {
+        attach(nullptr);
+        if (applying.joinable()) applying.join();
+    }
+
+private:
+    // SetOptions waits for a stopped write, which only the end of a compaction wakes. So it needs a thread of its own.
+    void applyIfDue() {
+        if (!database || cause.empty() || applying.joinable()) return;
+        applying = std::thread(
+            [database = database] { database->SetOptions({{"disable_auto_compactions", "true"}}).PermitUncheckedError(); });
+    }
+
+    std::mutex lock;
+    std::string cause;
+    DB *database = nullptr;
+    std::thread applying;
+};
+
 class Listener final : public EventListener {
 public:
+    explicit Listener(Brake &brake) : brake(brake) {}
+
     void OnTableFileCreationStarted(const TableFileCreationBriefInfo &info) override {
         nextFile = info.reason == TableFileCreationReason::kCompaction ? Purpose::compaction : Purpose::other;
     }
 
     // A compaction that fails before it writes to the MANIFEST has changed nothing. RocksDB would still refuse writes.
     void OnBackgroundError(BackgroundErrorReason reason, Status *error) override {
-        if (reason == BackgroundErrorReason::kCompaction && error->IsNoSpace()) *error = Status::OK();
+        if (reason != BackgroundErrorReason::kCompaction) return;
+        bool isUnreadable = error->IsCorruption() || isBadSector(error->ToString());
+        if (isUnreadable) brake.noteUnreadable(*error);
+        if (isUnreadable || error->IsNoSpace()) *error = Status::OK();
     }
+
+private:
+    static bool isBadSector(const std::string &error) {
+        return error.find("While pread") != std::string::npos && error.find(strerror(EIO)) != std::string::npos;
+    }
+
+    Brake &brake;
 };
 
 /// Empties the block cache when a table is deleted.
@@ -148,6 +203,7 @@ struct rocksdb_files {
     explicit rocksdb_files(rocksdb_files_disk disk) : guard(disk), env(NewCompositeEnv(std::make_shared<Files>(guard))) {}
 
     Guard guard;
+    Brake brake;
     const std::unique_ptr<Env> env;
 };
 
@@ -156,11 +212,20 @@ rocksdb_files *rocksdb_files_install(void *options, rocksdb_files_disk disk) {
     // A rocksdb_options_t is a struct whose only member is the rocksdb::Options (db/c.cc).
     auto native = static_cast<Options *>(options);
     native->env = files->env.get();
-    native->listeners.push_back(std::make_shared<Listener>());
+    native->listeners.push_back(std::make_shared<Listener>(files->brake));
     auto table = native->table_factory ? native->table_factory->GetOptions<BlockBasedTableOptions>() : nullptr;
     if (table && table->block_cache) native->listeners.push_back(std::make_shared<CacheCleaner>(table->block_cache));
     return files;
 }
+
+// A rocksdb_t is a struct whose only member points to the rocksdb::DB.
+static DB *nativeDatabase(void *database) { return *static_cast<DB **>(database); }
+
+void rocksdb_files_opened(rocksdb_files *files, void *database) { files->brake.attach(nativeDatabase(database)); }
+
+void rocksdb_files_prepare_to_close(rocksdb_files *files) { files->brake.detach(); }
+
+const char *rocksdb_files_compaction_fault(rocksdb_files *files) { return files->brake.firstCause(); }
 
 void rocksdb_files_destroy(rocksdb_files *files) { delete files; }
 
@@ -173,7 +238,6 @@ char *rocksdb_files_compact(
     // RocksDB would first wait until its own compactions have caught up, which they never do without space.
     options.allow_write_stall = true;
     if (rewritesLastLevel) options.bottommost_level_compaction = BottommostLevelCompaction::kForceOptimized;
-    // A rocksdb_t is a struct whose only member points to the rocksdb::DB.
-    Status status = (*static_cast<DB **>(database))->CompactRange(options, from ? &first : nullptr, to ? &last : nullptr);
+    Status status = nativeDatabase(database)->CompactRange(options, from ? &first : nullptr, to ? &last : nullptr);
     return status.ok() ? nullptr : strdup(status.ToString().c_str());
 }

@@ -15,6 +15,13 @@ typedef struct leveldb_files leveldb_files;
 /// Makes the database in `directory` use this file access. `options` is a `leveldb_options_t`.
 leveldb_files *leveldb_files_install(void *options, const char *directory);
 
+/// Prepares to open a database that is open already, in an instance that neither flushes nor compacts. The predecessor
+/// keeps the lock and stays readable, but changes no more files. It must have failed, or be such a successor itself.
+void leveldb_files_succeed(leveldb_files *files, leveldb_files *predecessor);
+
+/// Call this right before the database is closed.
+void leveldb_files_prepare_to_close(leveldb_files *files);
+
 /// Call this only after the database is closed.
 void leveldb_files_destroy(leveldb_files *files);
 

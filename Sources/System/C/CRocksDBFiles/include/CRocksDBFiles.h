@@ -28,6 +28,16 @@ typedef struct {
 /// `options` is a `rocksdb_options_t`.
 rocksdb_files *rocksdb_files_install(void *options, rocksdb_files_disk disk);
 
+/// Call this once the database is open. `database` is a `rocksdb_t`.
+void rocksdb_files_opened(rocksdb_files *files, void *database);
+
+/// Call this right before the database is closed.
+void rocksdb_files_prepare_to_close(rocksdb_files *files);
+
+/// Returns null, or the error of the first compaction that has met an unreadable block. From then on writes continue, and
+/// RocksDB starts no compaction. The text lives as long as `files`.
+const char *rocksdb_files_compaction_fault(rocksdb_files *files);
+
 /// Call this only after the database is closed.
 void rocksdb_files_destroy(rocksdb_files *files);
 

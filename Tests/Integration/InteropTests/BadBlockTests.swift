@@ -1,0 +1,67 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// A monitor that the quorum needs has a corrupt block that no request reads.
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+struct BadBlockTests {
+    /// Stores a value that no compression hides, and returns it. It is larger than a block.
+    private func setKey(_ name: String, in cluster: OwnCluster) throws -> Data {
+        let value = Data((0..<20_000).map { _ in UInt8.random(in: 0...255) })
+        let input = "\(cluster.directory.path)/value"
+        try value.write(to: URL(filePath: input))
+        let reply = try? cluster.ceph("config-key", "set", name, "-i", input)
+        try #require(reply?.status == 0, "\(cluster.exits) \(cluster.log("b").suffix(3000))")
+        return value
+    }
+
+    /// Flips a bit in the last copy of a value in mon.b's tables, which is the one in the Paxos log.
+    private func corrupt(_ value: Data, in cluster: OwnCluster) throws {
+        _ = try AdminClient.ask("compact", at: cluster.socket("b"))
+        let database = "\(cluster.dataDirectory("b"))/store.db"
+        let copies = try FileManager.default.contentsOfDirectory(atPath: database).sorted()
+            .filter { $0.hasSuffix(".ldb") || $0.hasSuffix(".sst") }.map { "\(database)/\($0)" }
+            .compactMap { table in
+                FileManager.default.contents(atPath: table)?
+                    .range(of: value[10_000..<10_020], options: .backwards).map { (table, $0.lowerBound) }
+            }
+        let (table, offset) = try #require(copies.last)
+        try FileCorruption(.flippedBit, of: table, at: offset).apply()
+    }
+
+    @Test(arguments: ["leveldb", "rocksdb"])
+    func `a compaction that meets the block stops no commit, and the repair waits for the third monitor`(
+        engine: String
+    ) async throws {
+        let fsid = UUID().uuidString.lowercased()
+        let cluster = try OwnCluster(
+            ["a", "b", "c"], engine: engine, options: OwnCluster.busyStoreOptions + "\npaxos_min = 100",
+            fsid: fsid)
+        try cluster.waitForQuorum()
+        cluster.stop("c")
+        try cluster.waitForQuorum(of: ["a", "b"])
+        let value = try setKey("old", in: cluster)
+        _ = try setKey("old", in: cluster)
+        try corrupt(value, in: cluster)
+
+        let ledger = try KeyLedger(of: cluster, fsid: fsid)
+        var timeout = Timeout(60)
+        repeat {
+            await ledger.write((0..<40).map { "new/\($0)" }, via: "a")
+            _ = try? AdminClient.ask("compact", at: cluster.socket("b"))
+            try #require(timeout.isOver() == false, "\(cluster.log("b").suffix(2000))")
+        } while !cluster.log("b").contains("cannot compact its store")
+        for _ in 0..<8 { _ = try setKey("later", in: cluster) }
+        try await ledger.verify(via: "b", of: cluster, "after the compaction")
+        #expect(try cluster.corruptStores("b").isEmpty)
+
+        try cluster.start("c")
+        try waitUntil(
+            "mon.b has replaced its store: \(cluster.log("b").suffix(2000))", seconds: 120, every: 0.5
+        ) {
+            try cluster.corruptStores("b").count == 1
+        }
+        try cluster.waitForQuorum()
+        try await ledger.verify(via: "b", of: cluster, "after the repair")
+    }
+}
