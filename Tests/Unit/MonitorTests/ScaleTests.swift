@@ -3,6 +3,7 @@ import CephEncoding
 import CephMessages
 import CephPlacement
 import MonitorHarness
+import NIOCore
 import TestClusters
 import Testing
 
@@ -180,6 +181,17 @@ import Testing
             try world.environment.advance(by: .milliseconds(10))
         }
         #expect((10...50).contains(world.map.epoch - first))
+    }
+
+    @Test(arguments: [(1 << 20, 10, 11), (10_000, 1000, 37)])
+    func `the cache of incrementals keeps no trimmed epoch, and counts the memory of small entries`(
+        capacity: Int, stored: UInt32, expected: Int
+    ) {
+        var cache = IncrementalCache(capacity: capacity)
+        for epoch in 1000...2000 as ClosedRange<UInt32> {
+            cache.insert(ByteBuffer(repeating: 0, count: 10), at: epoch, firstStored: UInt64(epoch - stored))
+        }
+        #expect((1000...2000).count { cache[UInt32($0)] != nil } == expected)
     }
 
     @Test func `the budgets follow the memory target, unless their own options are set`() {

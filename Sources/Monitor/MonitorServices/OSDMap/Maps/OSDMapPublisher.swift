@@ -133,7 +133,7 @@ final class OSDMapPublisher: OSDMapComponent {
     private func incremental(_ epoch: UInt32) throws -> ByteBuffer? {
         if let known = incrementals[epoch] { return known }
         guard let value = try service.value(UInt64(epoch)) else { return nil }
-        incrementals.insert(value, at: epoch)
+        incrementals.insert(value, at: epoch, firstStored: service.firstCommitted)
         return value
     }
 
