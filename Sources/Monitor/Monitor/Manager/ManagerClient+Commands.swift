@@ -40,6 +40,8 @@ extension ManagerClient {
 
     /// Drops the commands whose clients have left. While there is no manager, they would fill the clients' budget.
     func dropAbandonedCommands() {
+        // A link's queue may still hold a command, and relies on the same limit.
+        guard link == nil else { return }
         for (tid, command) in commands where command.request.isAbandoned {
             commands[tid] = nil
             commandBytes -= command.size
