@@ -21,7 +21,7 @@ final class SyncProvider: MemberComponent {
     }
 
     unowned let member: QuorumMember
-    /// The copies in progress, by cookie.
+    /// The copies in progress, by cookie. A copy expires when its peer stops asking.
     private var copies: [UInt64: Copy] = [:]
     private var cookieCount: UInt64 = 0
 

@@ -21,7 +21,7 @@ final class RequestForwarder: MonitorComponent {
     }
 
     unowned let monitor: Monitor
-    /// The forwarded requests that have no reply yet, by number.
+    /// The forwarded requests that have no reply yet, by number. Bounded by the senders' budgets (`MemoryBudget`).
     private var routed: [UInt64: RoutedRequest] = [:]
     private var lastRequestNumber: UInt64 = 0
     /// The outcome of requests up to this number is unknown, because a full sync skipped their marks.

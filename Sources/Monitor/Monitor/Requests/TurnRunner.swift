@@ -16,7 +16,7 @@ final class TurnRunner: MonitorComponent {
     unowned let monitor: Monitor
     private var isInTurn = false
     private var durations = LongestTurn()
-    /// Requests that were waiting and are due for another attempt.
+    /// Requests that were waiting and are due for another attempt. Bounded by the senders' budgets (`MemoryBudget`).
     private var retries = Deque<Request>()
     private var postponedRetries = Deque<Request>()
     /// Thousands of OSDs can queue more than a beacon's grace of work, so nobody else waits for these.

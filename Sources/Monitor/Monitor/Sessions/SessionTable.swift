@@ -7,6 +7,7 @@ import NIOCore
 /// The open sessions. Closes those that are silent, or whose keys were revoked.
 final class SessionTable: MonitorComponent {
     unowned let monitor: Monitor
+    /// One per connection, which the descriptor limit bounds. Silent peers are closed after `mon_session_timeout`.
     private(set) var sessions: [ConnectionID: Session] = [:] {
         didSet { (sorted, countedFeatures) = (nil, nil) }
     }

@@ -23,6 +23,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     private let group: any EventLoopGroup
     private let connections = NIOLockedValueBox<[UInt64: Connection]>([:])
     private unowned(unsafe) let monitor: Monitor
+    /// The messages of clients and daemons count against their throttles. Those of monitors are served first.
     private let waiting = FairQueue<Incoming>()
     /// Ready connections whose sessions the monitor's loop has not yet opened.
     private let unopened = NIOLockedValueBox<[UInt64: Connection]>([:])

@@ -22,6 +22,7 @@ struct CompactionQueue {
     private static let pauseFactor = 100
     private static let longestPause = Duration.seconds(60)
 
+    /// Overlapping ranges are merged, and each compaction takes one, also when it fails.
     private var ranges: Deque<Range> = []
     private var pauseEnd: ContinuousClock.Instant?
 

@@ -27,6 +27,7 @@ package final class AuthService: ServiceState, PaxosService {
     /// `--use-mon-keyring`: whether the `mon.` key in the keyring file overrides the cluster's.
     package var prefersKeyring = false
     private var globalIDs = GlobalIDSource()
+    /// At most 10,000, and none without a quorum.
     private var waitingForGlobalIDs: [(UInt64?) -> Void] = []
     private var pendingMaxGlobalID: UInt64 = 0
     /// `auth_*` and `ms_*_mode`, as the daemon's options have them.

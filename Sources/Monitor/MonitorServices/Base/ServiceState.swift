@@ -26,6 +26,7 @@ open class ServiceState {
     package internal(set) var isJoint = false
     var pace = VersionPace()
     var expected = ExpectedRequests()
+    /// Bounded by the senders' budgets (`MemoryBudget`), and emptied by an election.
     var waitingForFinishedProposal = Waiters()
     var waitingForCommit = Waiters()
     /// The marks that identify the pending state's requests in the proposed value.

@@ -14,6 +14,7 @@ import NIOCore
 package final class LogService: ServiceState, PaxosService {
     package private(set) var summary = LogSummary()
     /// The lines of the next version in order of arrival.
+    /// Their requests wait for the commit, so the senders' budgets bound them.
     private(set) var pending: [LogEntry] = []
     private var pendingKeys: Set<LogEntryKey> = []
     private var ownLines = OwnLogLines()

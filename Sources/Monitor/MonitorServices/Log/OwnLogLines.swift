@@ -5,6 +5,7 @@ struct OwnLogLines {
     /// A monitor without a quorum cannot keep its lines forever, so it drops the oldest.
     private static let capacity = 10_000
 
+    /// The only lines whose length a client chooses are audit lines, which have at most 4 KiB.
     private var lines: [LogEntry] = []
     /// How many of the lines the current leader has been given.
     private var sentCount = 0

@@ -41,6 +41,7 @@ package final class MDSMapService: ServiceState, PaxosService {
     private var isMetadataChanged = false
 
     // The last beacon of each MDS. Known to the leader only, and not stored.
+    /// Each tick drops the daemons that have left the map.
     var lastBeacons: CephMap<UInt64, Beacon> = [:]
 
     var settings: MDSMapSettings { MDSMapSettings(options: context.options) }

@@ -30,7 +30,7 @@ package final class MgrService: ServiceState, PaxosService {
     var pendingCommands: [CommandDescription] = []
 
     // Known to the leader only.
-    /// When each manager last sent a beacon, by global id.
+    /// When each manager last sent a beacon, by global id. Each tick drops the managers that have left the map.
     var lastBeacons: [UInt64: Duration] = [:]
     /// Since when no manager has been available.
     private(set) var inactiveSince: UTime?

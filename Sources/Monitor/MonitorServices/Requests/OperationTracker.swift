@@ -24,7 +24,7 @@ package final class OperationTracker {
     private struct Entry { unowned let request: Request }
 
     private let environment: any BasicEnvironment
-    /// The requests in flight. Each stores its index here in `trackerIndex`.
+    /// The requests in flight. Each stores its index here in `trackerIndex`. Bounded by the senders' budgets (`MemoryBudget`).
     private var inFlight: [Entry] = []
     /// The requests in flight that have a number, by which Paxos values can name them.
     private var numbered: [UInt64: Entry] = [:]

@@ -8,7 +8,7 @@ struct FailureReports {
         let operation: OperationTracker.Operation
     }
 
-    /// By target and by reporter.
+    /// By target and by reporter. At most one for each pair of OSDs.
     private var reports: [Int32: [Int32: Report]] = [:]
     /// The last election epoch in which this monitor led.
     private var electionEpoch: UInt32 = 0

@@ -7,7 +7,7 @@ import CephPlacement
 package final class OSDTimeouts: OSDMapComponent {
     unowned let service: OSDMapService
 
-    /// The time of each OSD's last beacon, and its beacon interval in seconds.
+    /// The time of each OSD's last beacon, and its beacon interval in seconds. At most one for each OSD.
     private var lastBeacons: [Int32: (time: Duration, interval: Int32)] = [:]
     /// When this monitor took over from another leader, or first led.
     private var leadingSince: Duration?

@@ -20,6 +20,7 @@ struct SessionFailureReports {
         let reporter: Int32
     }
 
+    /// At most one for each pair of OSDs.
     private var reports: [Key: Report] = [:]
 
     func contains(_ target: Int32, by reporter: Int32) -> Bool {

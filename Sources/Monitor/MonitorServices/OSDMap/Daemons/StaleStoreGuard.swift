@@ -14,7 +14,7 @@ private struct NewerOSDs {
     var noticedAt: UInt64 = 0
     /// Whether these OSDs are confirmed and reported, which freezes the map.
     var isConfirmed = false
-    /// Messages that would change the map.
+    /// Messages that would change the map. Bounded by the senders' budgets (`MemoryBudget`).
     var waiting = Waiters()
 }
 
