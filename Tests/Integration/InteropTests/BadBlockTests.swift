@@ -5,7 +5,7 @@ import Testing
 /// A monitor that the quorum needs has a corrupt block that no request reads.
 @Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct BadBlockTests {
-    /// Stores a value that no compression hides, and returns it. It is larger than a block.
+    /// Stores a value that no compression hides, and returns it.
     private func setKey(_ name: String, in cluster: OwnCluster) throws -> Data {
         let value = Data((0..<20_000).map { _ in UInt8.random(in: 0...255) })
         let input = "\(cluster.directory.path)/value"
@@ -40,15 +40,19 @@ struct BadBlockTests {
         try cluster.waitForQuorum()
         cluster.stop("c")
         try cluster.waitForQuorum(of: ["a", "b"])
+        // A block has up to 64 KiB. Paxos values on both sides keep the keys that the monitor reads out of it.
+        let ledger = try KeyLedger(of: cluster, fsid: fsid)
+        try #require(await ledger.write((0..<30).map { "before/\($0)" }, via: "a") == 30)
         let value = try setKey("old", in: cluster)
-        _ = try setKey("old", in: cluster)
+        for _ in 0..<3 { _ = try setKey("old", in: cluster) }
         try corrupt(value, in: cluster)
 
-        let ledger = try KeyLedger(of: cluster, fsid: fsid)
         var timeout = Timeout(60)
         repeat {
             await ledger.write((0..<40).map { "new/\($0)" }, via: "a")
             _ = try? AdminClient.ask("compact", at: cluster.socket("b"))
+            let hasLeft = cluster.log("b").contains("Self-repair copies a new one")
+            try #require(!hasLeft, "mon.b has left the quorum that needs it")
             try #require(timeout.isOver() == false, "\(cluster.log("b").suffix(2000))")
         } while !cluster.log("b").contains("cannot compact its store")
         for _ in 0..<8 { _ = try setKey("later", in: cluster) }
