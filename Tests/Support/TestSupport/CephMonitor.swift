@@ -43,8 +43,10 @@ package final class CephMonitor {
         }
         if let user { try ClusterHarness.run(["chown", "-R", user, directory.path]) }
         if known == nil {
+            // ceph-mon exits with its store open. If RocksDB's statistics thread starts only then, 16.2 crashes.
+            let options = "--mon_rocksdb_options=compression=kNoCompression,stats_dump_period_sec=0"
             try ClusterHarness.run(
-                monitor + ["-c", configuration, "-i", name, "--inject-monmap", harness.monMap])
+                monitor + ["-c", configuration, "-i", name, options, "--inject-monmap", harness.monMap])
         }
         process = try harness.start(root?.command(monitor) ?? monitor, id: name)
         // The monitor replies once it has formed its quorum of one.
