@@ -5,6 +5,7 @@
 public final class DatabaseCursor {
     private let merged: MergingCursor
     private let lastSequence: UInt64
+    private let limit: [UInt8]?
     private let deletedRangeSource: DeletedRangeSource
     /// The deleted ranges; nil if there are none or the cursor has not been positioned yet.
     private var deletedRanges: DeletedRanges?
@@ -16,7 +17,11 @@ public final class DatabaseCursor {
     /// Whether the cursor is at an entry.
     public private(set) var isValid = false
 
-    init(_ children: [InternalCursor], lastSequence: UInt64, _ deletedRangeSource: DeletedRangeSource) {
+    init(
+        _ children: [InternalCursor], lastSequence: UInt64, _ deletedRangeSource: DeletedRangeSource,
+        before limit: [UInt8]? = nil
+    ) {
+        self.limit = limit
         merged = MergingCursor(children)
         self.deletedRangeSource = deletedRangeSource
         self.lastSequence = lastSequence
@@ -96,6 +101,7 @@ public final class DatabaseCursor {
     private func findVisible() throws -> Bool {
         while let top = merged.top {
             let key = top.pointee.key
+            if let limit, !key.userBytes.lexicographicallyPrecedes(limit) { return false }
             if try !isPassed(key), key.trailer >> 8 <= lastSequence {
                 let isGone = deletedRanges.map { $0.hide(key) } ?? false
                 if try !isGone && InternalCursor.isValue(key, at: merged.location) { return true }

@@ -116,7 +116,13 @@ public final class DatabaseSnapshot: Sendable {
     }
 
     /// Returns an unpositioned cursor. Any number of cursors may be in use at a time.
-    public func makeCursor() -> DatabaseCursor {
+    public func makeCursor() -> DatabaseCursor { makeCursor(before: nil) }
+
+    /// Returns an unpositioned cursor that ends before `limit`, and opens no table that begins there or later.
+    package func makeCursor(before limit: [UInt8]?) -> DatabaseCursor {
+        let tables = tables.map { level in
+            level.filter { table in limit.map(table.meta.smallest.userKey.lexicographicallyPrecedes) ?? true }
+        }
         let count = tables[0].count + tables.count
         let readahead = max(32 << 10, min(ReadWindow.usualReadahead, Self.readaheadBudget / count))
         var children: [InternalCursor] = []
@@ -125,7 +131,7 @@ public final class DatabaseSnapshot: Sendable {
         for run in runs {
             children.append(TableRunCursor(run, cache: cache, maximumReadahead: readahead))
         }
-        return DatabaseCursor(children, lastSequence: lastSequence, deletedRanges)
+        return DatabaseCursor(children, lastSequence: lastSequence, deletedRanges, before: limit)
     }
 
     /// The newest value of `key`; nil if it has none.

@@ -47,10 +47,10 @@ extension KeyValueStore {
 
     /// The combined keys from `from` (included) to `to` (excluded).
     private func keys(from: [UInt8], to: [UInt8]) throws -> [[UInt8]] {
-        let cursor = try makeCursor()
+        let cursor = try makeCursor(before: to)
         var keys: [[UInt8]] = []
         try cursor.seek(from)
-        while cursor.isValid, cursor.rawKey.lexicographicallyPrecedes(to) {
+        while cursor.isValid {
             keys.append(Array(cursor.rawKey))
             try cursor.next()
         }

@@ -10,6 +10,10 @@ public protocol KeyValueReader: AnyObject {
     /// A cursor over the store as it is now; later writes are not seen through it.
     func makeCursor() throws -> any StoreCursor
 
+    /// A cursor that ends before `limit`, a combined key. It does not search the erased keys that follow, so a corrupt
+    /// block among them is no error.
+    func makeCursor(before limit: [UInt8]) throws -> any StoreCursor
+
     /// About how many bytes the keys from `from` (included) to `to` (excluded) take on disk.
     func approximateSize(from: [UInt8], to: [UInt8]) throws -> UInt64
 }
@@ -87,6 +91,19 @@ public struct WriteBatch {
 }
 
 extension KeyValueReader {
+    /// Hides the keys from `limit` on, for a store that cannot limit its search.
+    public func makeCursor(before limit: [UInt8]) throws -> any StoreCursor {
+        LimitedCursor(try makeCursor(), before: limit)
+    }
+
+    /// A cursor over the combined keys that begin with `start`, positioned at the first of them.
+    package func makeCursor(beginningWith start: [UInt8]) throws -> any StoreCursor {
+        let last = start.lastIndex { $0 != .max }
+        let cursor = try last.map { try makeCursor(before: start[..<$0] + [start[$0] + 1]) } ?? makeCursor()
+        try start.isEmpty ? cursor.seekToFirst() : cursor.seek(start)
+        return cursor
+    }
+
     /// A version number: eight bytes, little-endian; nil if the key is absent.
     /// - Throws: ``StoreError``, or `CephDecodingError` if the value is not a number.
     public func version(_ prefix: String, _ key: String) throws -> UInt64? {
@@ -100,10 +117,7 @@ extension KeyValueReader {
 
     /// Whether any key has this prefix.
     public func contains(prefix: String) throws -> Bool {
-        let cursor = try makeCursor()
-        let range = StoreKey.range(of: prefix)
-        try cursor.seek(range.from)
-        return cursor.isValid && cursor.rawKey.starts(with: range.from)
+        try makeCursor(beginningWith: StoreKey.range(of: prefix).from).isValid
     }
 
     /// Calls `body` with every key, or every key of one prefix, in order.
@@ -114,18 +128,9 @@ extension KeyValueReader {
         prefix: String? = nil,
         _ body: (UnsafeRawBufferPointer, UnsafeRawBufferPointer, UnsafeRawBufferPointer) throws -> Bool
     ) throws {
-        let cursor = try makeCursor()
-        var start: [UInt8] = []
-        if let prefix {
-            start = StoreKey.range(of: prefix).from
-            try cursor.seek(start)
-        } else {
-            try cursor.seekToFirst()
-        }
+        let cursor = try makeCursor(beginningWith: prefix.map { StoreKey.range(of: $0).from } ?? [])
         while cursor.isValid {
-            let combined = cursor.rawKey
-            guard combined.starts(with: start) else { return }
-            let (prefix, key) = StoreKey.split(combined)
+            let (prefix, key) = StoreKey.split(cursor.rawKey)
             guard try body(prefix, key, cursor.rawValue) else { return }
             try cursor.next()
         }

@@ -163,6 +163,10 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
 
     public func makeCursor() throws -> any StoreCursor { Cursor(instances.current) }
 
+    public func makeCursor(before limit: [UInt8]) throws -> any StoreCursor {
+        LevelDBRangeCursor(Cursor(instances.current), before: limit, in: path)
+    }
+
     private final class Cursor: StoreCursor {
         private let instance: LevelDBInstance
         private let snapshot: OpaquePointer

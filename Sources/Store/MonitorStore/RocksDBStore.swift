@@ -142,6 +142,10 @@ public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
     }
 
     public func makeCursor() throws -> any StoreCursor { RocksDBCursor(self) }
+
+    public func makeCursor(before limit: [UInt8]) throws -> any StoreCursor {
+        RocksDBCursor(self, before: limit)
+    }
 }
 
 /// RocksDB's iterators see the store as it was when they were made, without a snapshot.
@@ -150,17 +154,27 @@ private final class RocksDBCursor: StoreCursor {
     private let store: RocksDBStore
     private let options: OpaquePointer
     private let iterator: OpaquePointer
+    /// RocksDB keeps a pointer to these bytes.
+    private var limit: UnsafeMutableRawBufferPointer?
 
-    init(_ store: RocksDBStore) {
+    init(_ store: RocksDBStore, before limit: [UInt8]? = nil) {
         self.store = store
         options = rocksdb_readoptions_create()
         rocksdb_readoptions_set_fill_cache(options, 0)
+        if let limit {
+            let copy = UnsafeMutableRawBufferPointer.allocate(byteCount: limit.count, alignment: 1)
+            copy.copyBytes(from: limit)
+            self.limit = copy
+            rocksdb_readoptions_set_iterate_upper_bound(
+                options, UnsafeRawBufferPointer(copy).charPointer, copy.count)
+        }
         iterator = rocksdb_create_iterator(store.database, options)
     }
 
     deinit {
         rocksdb_iter_destroy(iterator)
         rocksdb_readoptions_destroy(options)
+        limit?.deallocate()
     }
 
     var isValid: Bool { rocksdb_iter_valid(iterator) != 0 }

@@ -32,6 +32,10 @@ public final class SnapshotStore: KeyValueReader {
 
     public func makeCursor() -> any StoreCursor { Cursor(snapshot.makeCursor()) }
 
+    public func makeCursor(before limit: [UInt8]) -> any StoreCursor {
+        Cursor(snapshot.makeCursor(before: limit))
+    }
+
     private final class Cursor: StoreCursor {
         private let cursor: DatabaseCursor
 

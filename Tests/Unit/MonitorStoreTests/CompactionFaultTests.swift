@@ -78,6 +78,22 @@ import Testing
         try expectIntact(SnapshotStore(path: path), after: 160)
     }
 
+    /// An engine looks for the next live key, and reads all erased ones on its way.
+    @Test(arguments: StoreEngine.allCases)
+    func `a search ends with its range, before a corrupt block of erased keys`(engine: StoreEngine) throws {
+        try createCorrupt(engine)
+        let store = try open(engine)
+        try write(1...3, to: store)
+        var trim = WriteBatch()
+        for number in 0...8 { trim.erase(key(number).combined) }
+        try store.write(trim, sync: false)
+        #expect(try store.keys(of: "rounds") == ["1", "2", "3"])
+        #expect(try !store.contains(prefix: "snapshots"))
+        try store.erase(prefix: "rounds")
+        #expect(try store.keys(of: "rounds").isEmpty)
+        #expect(#expect(throws: StoreError.self) { try store.keys(of: "test") }?.kind == .corruption)
+    }
+
     @Test func `a cursor keeps its snapshot while LevelDB is opened again`() throws {
         try createCorrupt(.leveldb)
         let store = try open(.leveldb)

@@ -62,6 +62,10 @@ final class GuardedStore: DatabaseStore, Sendable {
         Cursor(try reading { try database.makeCursor() }, of: self)
     }
 
+    func makeCursor(before limit: [UInt8]) throws -> any StoreCursor {
+        Cursor(try reading { try database.makeCursor(before: limit) }, of: self)
+    }
+
     func approximateSize(from: [UInt8], to: [UInt8]) throws -> UInt64 {
         try reading { try database.approximateSize(from: from, to: to) }
     }

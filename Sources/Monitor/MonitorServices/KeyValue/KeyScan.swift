@@ -17,15 +17,12 @@ final class KeyScan: @unchecked Sendable {
     private static let bytesPerKey = 256
 
     private let cursor: any StoreCursor
-    private let start: [UInt8]
     private let keepsValues: Bool
     private var entries: [Entry] = []
 
     init(of store: any KeyValueReader, beginningWith prefix: String, keepsValues: Bool) throws {
         self.keepsValues = keepsValues
-        start = StoreKey(StorePrefix.configKeys, prefix).combined
-        cursor = try store.makeCursor()
-        try cursor.seek(start)
+        cursor = try store.makeCursor(beginningWith: StoreKey(StorePrefix.configKeys, prefix).combined)
     }
 
     /// Reads all remaining keys on the caller's thread.
@@ -51,7 +48,7 @@ final class KeyScan: @unchecked Sendable {
     /// Returns whether the scan is complete.
     private func read(bytes limit: Int) throws -> Bool {
         var left = limit
-        while cursor.isValid, cursor.rawKey.starts(with: start) {
+        while cursor.isValid {
             guard left > 0 else { return false }
             let (_, key) = StoreKey.split(cursor.rawKey)
             entries.append(

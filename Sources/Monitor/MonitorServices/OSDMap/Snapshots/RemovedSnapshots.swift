@@ -30,15 +30,17 @@ final class RemovedSnapshots: OSDMapComponent {
         return range
     }
 
+    private func makeCursor(at key: SnapKey) throws -> any StoreCursor {
+        let cursor = try store.makeCursor(before: StoreKey.range(of: SnapKey.prefix).to)
+        try cursor.seek(StoreKey(SnapKey.prefix, key.description).combined)
+        return cursor
+    }
+
     private func readPurgedRange(_ pool: Int64, from snap: UInt64) throws -> SnapRange? {
-        let cursor = try store.makeCursor()
-        try cursor.seek(
-            StoreKey(SnapKey.prefix, SnapKey.purgedSnap(pool: pool, last: snap).description).combined)
+        let cursor = try makeCursor(at: .purgedSnap(pool: pool, last: snap))
         guard cursor.isValid else { return nil }
-        let (prefix, key) = StoreKey.split(cursor.rawKey)
-        guard prefix.elementsEqual(SnapKey.prefix.utf8),
-            case .purgedSnap(pool, _)? = SnapKey(String(cephBytes: key))
-        else { return nil }
+        let (_, key) = StoreKey.split(cursor.rawKey)
+        guard case .purgedSnap(pool, _)? = SnapKey(String(cephBytes: key)) else { return nil }
         return try CephDecoder.decode(
             SnapRange.self, from: ByteBuffer(bytes: cursor.rawValue),
             named: "\(SnapKey.prefix)/\(String(cephBytes: key))")
@@ -180,16 +182,11 @@ final class RemovedSnapshots: OSDMapComponent {
     func replyWithPurgedSnaps(_ message: MMonGetPurgedSnaps, _ request: Request) throws {
         var reply = MMonGetPurgedSnapsReply(start: message.start, last: message.last)
         var size = 0
-        let cursor = try store.makeCursor()
-        try cursor.seek(
-            StoreKey(SnapKey.prefix, SnapKey.purgedEpoch(message.start &+ 1).description).combined)
+        let cursor = try makeCursor(at: .purgedEpoch(message.start &+ 1))
         while cursor.isValid, size <= 1 << 20 {
-            let (prefix, key) = StoreKey.split(cursor.rawKey)
+            let (_, key) = StoreKey.split(cursor.rawKey)
             let name = String(cephBytes: key)
-            guard prefix.elementsEqual(SnapKey.prefix.utf8), case .purgedEpoch(let epoch)? = SnapKey(name)
-            else {
-                break
-            }
+            guard case .purgedEpoch(let epoch)? = SnapKey(name) else { break }
             reply.last = epoch
             guard epoch <= message.last else { break }
             let snaps = try CephDecoder.decode(
