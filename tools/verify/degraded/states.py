@@ -21,6 +21,8 @@ class State:
     # The events of client.py. The first one gives the equivalent time.
     clients: tuple[str, ...] = ("routine",)
     seconds_per_event = 60.0
+    # The equivalent time between the two quarters, below which a known leak would go unnoticed.
+    least_seconds = 0
 
     def __init__(self, cluster: HostedCluster) -> None:
         self.cluster = cluster
@@ -53,6 +55,8 @@ class MonitorDown(State):
     name = "monitor-down"
     watched: tuple[str, ...] = ("mon.a", "mon.b")
     pings_per_second = 200
+    # Unsent pings would take 1.4 MB.
+    least_seconds = 500
 
     def prepare(self) -> None:
         self.cluster.must("mon set election_strategy connectivity")
@@ -106,6 +110,7 @@ class NoQuorum(MonitorDown):
     name = "no-quorum"
     watched = ("mon.a",)
     clients = ("timeouts",)
+    least_seconds = 0
 
     def begin(self) -> None:
         self.cluster.kill("mon.b", "mon.c")
