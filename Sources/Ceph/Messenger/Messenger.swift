@@ -107,10 +107,13 @@ package final class Messenger: Sendable {
     }
 
     /// Changes the number in this messenger's entity name, such as a monitor's rank. Peers learn the name
-    /// when a session begins, so every connection is closed.
+    /// when a session begins, so every connection is closed, after its queued messages were written.
     package func rename(to number: Int64) {
         self.number.withLockedValue { $0 = number }
-        for connection in connections { close(connection, notifying: .lossy) }
+        for connection in connections {
+            connection.flush()
+            close(connection, notifying: .lossy)
+        }
     }
 
     /// Applies `policy` to new msgr v1 connections. Open connections are unaffected.

@@ -128,6 +128,24 @@ import Testing
         for messenger in [client, monitor] { await messenger.shutdown() }
     }
 
+    @Test func `a message that was sent before a new rank still arrives`() async throws {
+        let monitor = try await network.monitor(0, served)
+        let heard = Recorder()
+        let client = network.client(heard)
+        _ = client.connect(to: monitor.ownAddresses, type: .mon)
+        try await served.wait { $0.ready == 1 }
+        let connection = try #require(served.state.withLockedValue { $0.connections.first })
+        let loop = try #require(connection.state.withLockedValue { $0.transport }).channel.eventLoop
+        let reply = ping(7)
+        loop.execute {
+            connection.send(reply)
+            monitor.rename(to: 4)
+        }
+        try await heard.wait { $0.resets == [.lossy] }
+        #expect(heard.state.withLockedValue { $0.tids } == [7])
+        for messenger in [client, monitor] { await messenger.shutdown() }
+    }
+
     @Test func `a socket gets the configured source address, buffer and priority`() async throws {
         let monitor = try await network.monitor(0, served)
         let own = try #require(EntityAddressVector("v2:127.0.0.2:0"))
