@@ -1,5 +1,6 @@
 import CephPlacement
 import Consensus
+import DequeModule
 
 /// Creates the services, connects each to its dependencies, and lets them read the store and each commit.
 ///
@@ -81,6 +82,9 @@ package final class ServiceSet {
         return lists.flatMap(\.self)
     }
 
+    /// The changed services of each commit whose updates have not been sent to all sessions yet.
+    private var unpublished = Deque<[any PaxosService]>()
+
     /// - Parameter more: services besides Ceph's own, for tests.
     package init(
         context: ServiceContext, sessions: any SessionsView, observations: any MonitorObservations,
@@ -135,9 +139,18 @@ package final class ServiceSet {
     }
 
     private func publish(_ services: [any PaxosService]) {
-        context.scheduler.atEndOfTurn(.publish) { [sessions] in
+        unpublished.append(services)
+        context.scheduler.atEndOfTurn(.publish) { [self] in
             for service in services { service.publish(to: sessions.inOrder) }
+            context.scheduler.runOrPostpone { [self] in _ = unpublished.popFirst() }
         }
+    }
+
+    /// Sends one session its updates ahead of the other sessions, so that a reply can follow them.
+    package func publishNow(to session: Session) {
+        guard !session.isClosed, !session.subscriptions.isEmpty, context.quorum.state != .synchronizing
+        else { return }
+        for service in unpublished.joined() { service.checkSubscriptions(of: session) }
     }
 
     /// Starts the services in a new quorum. A new cluster's first Paxos value must be its monmap.

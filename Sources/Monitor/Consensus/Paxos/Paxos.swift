@@ -60,6 +60,8 @@ package final class Paxos {
     var hasUnsyncedCommit = false
     /// On a peon: the leader's messages that arrived during a write, in order.
     var held: [MMonPaxos] = []
+    /// On a peon: the version of the leader's newest `commit`, which may not be applied yet.
+    package private(set) var announcedVersion: UInt64 = 0
     let writer: PaxosWriter
     package let reads: ReadBarrier
     let timers: Timers
@@ -241,6 +243,7 @@ package final class Paxos {
         }
         guard message.epoch == member.electionEpoch, !member.isLeavingQuorum else { return }
         member.peers.heard(from: rank)
+        if message.op == .commit { announcedVersion = message.lastCommitted }
         handle(message, from: rank)
     }
 

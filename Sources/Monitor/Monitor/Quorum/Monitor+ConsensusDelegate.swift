@@ -18,7 +18,11 @@ extension Monitor: ConsensusDelegate {
         return RequestMark.removing(from: value)
     }
 
-    package func didCommit(_ changes: CommittedChanges) -> RefreshResult { serviceHost.refresh(changes) }
+    package func didCommit(_ changes: CommittedChanges) -> RefreshResult {
+        let result = serviceHost.refresh(changes)
+        if result != .failed { forwarder.releaseReplies(upTo: paxos.lastCommitted) }
+        return result
+    }
 
     package func handle(_ event: ConsensusEvent) {
         switch event {
@@ -26,6 +30,8 @@ extension Monitor: ConsensusDelegate {
         case .monmapChanged(let old): mapChanged(from: old)
         case .quorumFormed(let metadata): activate(with: metadata)
         case .restarted(let hadQuorum):
+            // The changes are committed, and this monitor may not apply them for a long time.
+            forwarder.releaseReplies(upTo: .max)
             if hadQuorum { sessionTable.scheduleOutOfQuorumCheck() }
             for service in services.all { service.restart() }
         case .otherLeaderSeen: for service in services.all { service.forgetBeacons() }

@@ -1,6 +1,7 @@
 import CephCommands
 import CephEncoding
 import CephMessages
+import DequeModule
 import MonitorServices
 import MonitorStore
 import NIOCore
@@ -28,6 +29,9 @@ final class RequestForwarder: MonitorComponent {
     private var lastUnknownMark: UInt64 = 0
     /// On the leader: the requests that peons forwarded in this election epoch.
     private var forwardsSeen = ForwardsSeen()
+
+    /// Replies to commands that wait until this monitor has applied a version. Bounded like `routed`.
+    private var heldReplies = Deque<(version: UInt64, send: () -> Void)>()
 
     init(monitor: Monitor) { self.monitor = monitor }
 
@@ -110,11 +114,34 @@ final class RequestForwarder: MonitorComponent {
         else { return }
         if message.sendOSDMapFirst > 0 { sendMaps(to: routed.request.session, from: message.sendOSDMapFirst) }
         guard let answer = message.message else { return monitor.endWithoutReply(routed.request) }
-        guard routed.request.claimReply() else { return }
-        if let localReply = routed.request.localReply {
-            localReply(answer.message)
+        guard answer.message.body.is(MMonCommandAck.self) else {
+            return relay(answer.message, to: routed.request)
+        }
+        holdReply(until: paxos.announcedVersion) { [self] in
+            monitor.services.publishNow(to: routed.request.session)
+            relay(answer.message, to: routed.request)
+        }
+    }
+
+    private func relay(_ reply: MessageEnvelope, to request: Request) {
+        guard request.claimReply() else { return }
+        if let localReply = request.localReply {
+            localReply(reply)
         } else {
-            environment.send(answer.message, on: routed.request.session.connection)
+            environment.send(reply, on: request.session.connection)
+        }
+    }
+
+    /// The client's updates come from this monitor's store, and must precede the reply.
+    private func holdReply(until version: UInt64, _ send: @escaping () -> Void) {
+        if version <= paxos.lastCommitted { send() } else { heldReplies.append((version, send)) }
+    }
+
+    /// Sends the replies that have waited for this version or an earlier one.
+    func releaseReplies(upTo version: UInt64) {
+        for _ in heldReplies.indices {
+            guard let reply = heldReplies.popFirst() else { return }
+            if reply.version <= version { reply.send() } else { heldReplies.append(reply) }
         }
     }
 
@@ -208,14 +235,13 @@ final class RequestForwarder: MonitorComponent {
         }
     }
 
-    /// Replies to a forwarded request with the reply in its mark. The value is committed, and no monitor
-    /// serves reads from the state before it, so the client need not wait until this monitor has applied it.
+    /// Replies to a forwarded request with the reply in its mark, once this monitor has applied the value.
     private func answerRouted(by mark: RequestMark) {
         guard monitor.isPeon, mark.number & RequestMark.readByPeonBit != 0, let answer = mark.reply,
             routed[mark.number]?.epoch == monitor.electionEpoch,
             let entry = routed.removeValue(forKey: mark.number)
         else { return }
-        monitor.reply(to: entry.request, answer, version: paxos.lastCommitted + 1)
+        holdReply(until: paxos.lastCommitted + 1) { [monitor] in monitor.reply(to: entry.request, answer) }
     }
 
     /// Finishes a request whose change was committed although its leader never replied.

@@ -1,0 +1,35 @@
+import CephCluster
+import CephEncoding
+import CephMessages
+import Testing
+
+@testable import Consensus
+@testable import Monitor
+@testable import MonitorServices
+
+/// A manager overwrites its cache with each update, so an update that followed the reply would undo the next write.
+@Suite struct ReplyOrderTests {
+    /// The value carries the reply to `set`. The leader sends the empty reply to `config set` in a message of its own.
+    private static let commands = [
+        ("kv:", #"{"prefix": "config-key set", "key": "k", "val": "v"}"#),
+        ("config", #"{"prefix": "config set", "who": "global", "name": "debug_ms", "value": "1"}"#),
+    ]
+
+    @Test(arguments: [0, 1], commands)
+    func `the updates of a commit precede its reply`(rank: Int, command: (String, String)) throws {
+        let quorum = try SteppedQuorum(settings: [:])
+        let session = quorum.connect(EntityName(.client, 9), at: EntityAddressVector(), to: rank)
+        session.authName = AuthEntityName(.client, "admin")
+        let monitor = quorum.monitors[rank]
+        let subscribe = MMonSubscribe(what: [command.0: .init(start: 0)])
+        monitor.receive(MessageEnvelope(subscribe), on: session.connection)
+        try quorum.advance(seconds: 1)
+        let earlier = quorum.sent.count
+        let request = MMonCommand(fsid: monitor.monmap.fsid, command: [command.1])
+        monitor.receive(MessageEnvelope(request), on: session.connection)
+        try quorum.advance(seconds: 2)
+        let received = quorum.sent.dropFirst(earlier).map(\.message.body)
+        #expect(received.map { $0 is MMonCommandAck } == [false, true])
+        #expect((received.last as? MMonCommandAck)?.result == 0)
+    }
+}
