@@ -276,8 +276,9 @@ package final class QuorumMember {
         (monmap, addressesByRank) = (map, map.addressesByRank)
         encodedMonMap = CephEncoder.encode(map, level: map.level)
         featureRequirements.monmapChanged(to: map)
+        if map.epoch > old.epoch { elector.removeRanks(of: map) }
         if addressesByRank != old.addressesByRank {
-            elector.membersChanged(from: old)
+            elector.pinger = PeerPinger()
             peers.ranksChanged()
         }
         if map.monitors[name]?.crushLocation == requestedLocation.location { requestedLocation.isDue = false }

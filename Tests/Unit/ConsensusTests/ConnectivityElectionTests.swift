@@ -279,11 +279,83 @@ import Testing
         #expect(script.memory.value(of: .connectivityScores) == CephEncoder.encode(script.elector.tracker))
     }
 
-    @Test func `the reports of ranks that the monmap lacks are dropped`() throws {
+    @Test func `scores are not stored again while their last write hangs`() throws {
+        let script = try makePeon(storingEvery: 4)
+        script.holdWrites()
+        script.run(ms: 60_000)
+        #expect(script.writes.count { $0.transaction.operations.description.contains("connectivity") } == 1)
+    }
+
+    // MARK: Agreement with ceph-mon
+
+    /// ceph-mon counts these reports in every total.
+    @Test func `the reports of ranks that the monmap lacks are kept`() throws {
         let script = try makePeon()
         let tracker = CephEncoder.encode(scores([1, 1, 1, 1, 1], seenBy: 0))
         script.deliver(MMonPing(op: .ping, tracker: tracker), from: 0)
-        #expect(script.elector.tracker.reports.map(\.key) == [0, 1, 2])
+        #expect(script.elector.tracker.reports.map(\.key) == [0, 1, 2, 3, 4])
+    }
+
+    enum MapSource: CaseIterable { case commit, election, probe }
+
+    private func deliver(_ map: MonMap, by source: MapSource, to script: ElectionScript) {
+        let encoded = CephEncoder.encode(map, level: map.level)
+        switch source {
+        case .commit:
+            _ = script.member.adopt(map)
+        case .election:
+            script.becomeCandidate()
+            var proposal = script.message(.propose, epoch: 11)
+            proposal.monMap = encoded
+            script.deliver(proposal, from: 3)
+        case .probe:
+            var reply = MMonProbe(fsid: map.fsid, op: .reply, name: "d", hasEverJoined: true)
+            reply.monMap = encoded
+            script.deliver(reply, from: 3)
+        }
+    }
+
+    @Test(arguments: MapSource.allCases, [1, 2] as [UInt32])
+    func `a removal moves the reports of other monitors, and leaves their contents`(
+        source: MapSource, epochs: UInt32
+    ) throws {
+        let script = try makeScript(rank: 2)
+        script.member.markJoined()
+        let before = scores([0, 1, 2, 3, 4], seenBy: 2)
+        script.elector.tracker = before
+        var map = script.member.monmap
+        map.remove("a")
+        map.epoch += epochs
+        deliver(map, by: source, to: script)
+        let after = script.elector.tracker
+        #expect(after.rank == 1)
+        // A monitor that has skipped a map cannot know all removed ranks.
+        let isForgotten = source == .probe && epochs > 1
+        #expect(after.reports[0] == (isForgotten ? nil : before.reports[1]))
+        #expect(after.reports[3] == (isForgotten ? nil : before.reports[4]))
+        #expect(after.reports[1]?.history[0] == (isForgotten ? nil : before.reports[2]?.history[1]))
+    }
+
+    @Test func `a new order of ranks moves no report`() throws {
+        let script = try makeScript(rank: 2)
+        let before = scores([0, 1, 2, 3, 4], seenBy: 2)
+        script.elector.tracker = before
+        var map = script.member.monmap
+        map.setRank(0, of: "b")
+        map.epoch += 1
+        _ = script.member.adopt(map)
+        #expect(script.elector.tracker == before)
+    }
+
+    /// No later version settles the difference if the report is that of a dead monitor.
+    @Test func `a monitor yields to a candidate that has other scores under the same versions`() throws {
+        let script = try makeScript(rank: 1)
+        script.elector.tracker = scores([1, 4, 1, 1, 1], seenBy: 1)
+        script.becomeCandidate()
+        var proposal = script.message(.propose, epoch: 13)
+        proposal.scoring = CephEncoder.encode(scores([1, 1, 1, 4, 1], seenBy: 3))
+        script.deliver(proposal, from: 3)
+        #expect(script.elector.favorite == 3)
     }
 
     @Test func `new ranks move the scores, and void what was known about the old ranks`() throws {
@@ -293,6 +365,7 @@ import Testing
         script.member.peers.giveUp(on: 0, .silent)
         var map = script.member.monmap
         map.remove("a")
+        map.epoch += 1
         script.member.replaceMap(map)
         #expect(script.elector.tracker.totalScore(of: 0).score == 0.5)
         #expect(script.member.peers.absence(of: 0) == nil)

@@ -77,14 +77,14 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    func `stretch mode disallows the tiebreaker and the monitors of a failed site`(isStretched: Bool) throws {
+    func `the tiebreaker and the monitors of a failed site never lead`(isStretched: Bool) throws {
         let script = try ElectionScript(rank: 0, of: 5) {
             $0.disallowedLeaders = ["b"]
             $0.stretchModeEnabled = isStretched
             $0.stretchMarkedDownMonitors = ["c"]
             $0.tiebreakerMonitor = "e"
         }
-        #expect(script.elector.disallowed == (isStretched ? [1, 2, 4] : [1]))
+        #expect(script.elector.disallowed == [1, 2, 4])
     }
 
     @Test(

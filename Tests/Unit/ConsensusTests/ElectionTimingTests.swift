@@ -73,17 +73,26 @@ import Testing
         #expect(script.takeElectionMessages() == ["victory 12 to 1", "victory 12 to 2"])
     }
 
-    @Test func `a candidate that defers drops the proposals that wait for the disk`() throws {
+    /// The better candidate's proposal may have waited in its queue, and its election may be over.
+    @Test(arguments: [11, 13] as [UInt32])
+    func `a candidate that defers still sends the proposals that wait for the disk`(epoch: UInt32) throws {
         let script = try ElectionScript(rank: 1)
         script.holdWrites()
         script.member.startElection()
-        script.propose(from: 0)
+        script.propose(from: 0, epoch: epoch)
         #expect(script.elector.willTimeOut)
         script.finishWrites()
-        #expect(script.takeElectionMessages() == ["ack 11 to 0"])
+        #expect(script.takeElectionMessages() == ["propose 11 to 0", "propose 11 to 2", "ack \(epoch) to 0"])
     }
 
-    @Test func `a later epoch drops the messages that wait for the disk`() throws {
+    @Test(arguments: [false, true])
+    func `only a monitor that has followed a leader may have promised a lease`(hasFollowed: Bool) throws {
+        let script = try ElectionScript(rank: 0)
+        if hasFollowed { _ = script.member.paxos.promise(toFollow: 101) }
+        #expect(script.elector.ownTerms.promise == (hasFollowed ? .seconds(5) : .zero))
+    }
+
+    @Test func `a later proposal replaces the one that waits for the disk`() throws {
         let script = try ElectionScript(rank: 0)
         script.holdWrites()
         script.member.startElection()
@@ -215,6 +224,7 @@ import Testing
         script.deliver(.resigned, from: 3)
         script.run(ms: 1000)
         script.finishWrites()
+        script.forget()
         script.run(ms: 249)
         #expect(script.takeElectionMessages() == [])
         script.run(ms: 1)

@@ -44,7 +44,5 @@ import Testing
         #expect(monitor.member.elector.disallowed == [4])
         monitor.uncommittedMonMap.stretchMarkedDownMonitors = ["a", "b"]
         #expect(monitor.member.elector.disallowed == [0, 1, 4])
-        monitor.uncommittedMonMap.stretchModeEnabled = false
-        #expect(monitor.member.elector.disallowed.isEmpty)
     }
 }

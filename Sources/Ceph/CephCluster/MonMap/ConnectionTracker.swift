@@ -34,6 +34,13 @@ public struct ConnectionTracker: Hashable, Sendable {
         }
     }
 
+    /// Like ``receive(_:)``, but also adopts a peer's report that has the same version as the known one.
+    package mutating func yield(to other: ConnectionTracker) {
+        for (peer, report) in other.reports where peer != rank && peer >= 0 {
+            if reports[peer]?.isNewer(than: report) != true { reports[peer] = report }
+        }
+    }
+
     /// - Returns: false if the epoch is no newer than the present one, or this monitor has no rank.
     @discardableResult
     public mutating func advance(toEpoch newEpoch: UInt32) -> Bool {
@@ -110,31 +117,6 @@ public struct ConnectionTracker: Hashable, Sendable {
         if removed < rank { rank -= 1 }
         own.rank = rank
         return advanceVersion()
-    }
-
-    /// Moves all reports and scores to the ranks of a new monmap.
-    /// - Parameter newRank: the new rank for an old one; nil for a monitor that was removed.
-    package mutating func renumber(_ newRank: (Int32) -> Int32?) {
-        func moved<Value>(_ map: CephMap<Int32, Value>) -> CephMap<Int32, Value> {
-            map.reduce(into: [:]) { result, entry in
-                if let key = newRank(entry.key) { result[key] = entry.value }
-            }
-        }
-        func renumbered(_ old: ConnectionReport) -> ConnectionReport {
-            var report = old
-            report.rank = newRank(old.rank) ?? -1
-            (report.current, report.history) = (moved(old.current), moved(old.history))
-            return report
-        }
-        own = renumbered(own)
-        rank = own.rank
-        reports = moved(reports).mapValues(renumbered)
-        _ = advanceVersion()
-    }
-
-    /// Forgets the reports of this rank and all higher ranks, which a peer with an older monmap may still send.
-    package mutating func dropReports(from first: Int32) {
-        while let last = reports.last?.key, last >= first { reports.removeValue(forKey: last) }
     }
 
     /// Whether this monitor's rank matches the monmap, and no report refers to a rank that the monmap lacks.

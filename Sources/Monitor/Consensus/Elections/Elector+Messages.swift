@@ -47,6 +47,7 @@ extension Elector {
         // A message of an even epoch need not wait: the odd epoch of its election is already on disk.
         guard message.epoch % 2 == 0 || durableEpoch.value >= message.epoch else {
             persist()
+            outbox.removeAll { $0.message.op == message.op && $0.rank == peer }
             return outbox.append((message, peer))
         }
         member.send(message, toRank: peer)

@@ -38,24 +38,30 @@ extension Elector {
     }
 
     /// Handles a ping or election message, which monitors send only to the members of their monmap.
-    func noteContact(with sender: Int, scores: ByteBuffer) {
+    ///
+    /// Copies of a report may differ under one version, after a removal. Monitors that kept their own copies would prefer
+    /// different leaders, and restart each other's elections forever. So a candidate's copy wins.
+    func noteContact(with sender: Int, scores: ByteBuffer, isCandidate: Bool = false) {
         pinger.contacts.insert(sender)
         guard let scores = decodedTracker(scores) else { return }
-        tracker.receive(scores)
-        tracker.dropReports(from: Int32(clamping: member.monmap.count))
+        if isCandidate { tracker.yield(to: scores) } else { tracker.receive(scores) }
     }
 
     private func storeTracker() {
+        guard !isStoringTracker else { return }
+        isStoringTracker = true
         var transaction = StoreTransaction()
         transaction.put(.connectivityScores, CephEncoder.encode(tracker))
-        member.writeOutsidePaxos(transaction, sync: false)
+        member.writeOutsidePaxos(transaction, sync: false) { [self] in isStoringTracker = false }
     }
 
-    /// Updates the scores after monitors were added, removed, moved or reordered.
-    func membersChanged(from old: MonMap) {
-        let map = member.monmap
-        tracker.renumber { old.name(ofRank: Int($0)).flatMap(map.rank(of:)).map(Int32.init(clamping:)) }
-        pinger = PeerPinger()
+    /// Updates the scores for a newer monmap, exactly as ceph-mon does (`notify_new_monmap`). A dead monitor's report thus
+    /// keeps its old ranks, but all monitors compute the same totals.
+    func removeRanks(of map: MonMap) {
+        guard member.ownEntry.rankInMonMap >= 0 else { return }
+        for removed in map.removedRanks.reversed().map(Int32.init(clamping:)) where removed != rank {
+            _ = tracker.rankRemoved(removed)
+        }
     }
 
     /// Starts pinging if the election strategy is `connectivity` and the whole quorum supports pings.

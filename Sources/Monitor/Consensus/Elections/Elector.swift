@@ -48,10 +48,13 @@ package final class Elector {
     /// The scores as seen by the candidate that this monitor defers to.
     var leaderTracker: ConnectionTracker?
     var pinger = PeerPinger()
+    /// Limits the writes of the scores to one, while the disk hangs.
+    var isStoringTracker = false
 
     private lazy var expireTimer = OneShotTimer(member)
     private(set) lazy var waitTimer = OneShotTimer(member)
     private(set) lazy var pingTimer = OneShotTimer(member)
+    /// The messages that wait for their epoch to be on disk: the newest one of each kind to each peer.
     var outbox: [(message: MMonElection, rank: Int)] = []
 
     init(member: QuorumMember, paxos: Paxos) { (self.member, self.paxos) = (member, paxos) }
@@ -63,8 +66,7 @@ package final class Elector {
     /// site, which may still lack data (`set_elector_disallowed_leaders`).
     var disallowed: Set<Int> {
         let map = member.monmap
-        var names = Array(map.disallowedLeaders)
-        if map.stretchModeEnabled { names += Array(map.stretchMarkedDownMonitors) + [map.tiebreakerMonitor] }
+        let names = Array(map.disallowedLeaders) + map.stretchMarkedDownMonitors + [map.tiebreakerMonitor]
         return Set(names.compactMap { map.rank(of: $0) })
     }
 
@@ -104,7 +106,8 @@ package final class Elector {
         rivalProposals = [:]
         voters = [:]
         waitTimer.cancel()
-        outbox = []
+        // A proposal also tells a quorum that this monitor is outside. The later election may be over already.
+        outbox.removeAll { $0.message.op != .propose }
         member.joinElection()
         // Even a monitor that neither proposes nor votes in this epoch must not wait forever for its end.
         if epoch % 2 == 1, !expireTimer.isRunning { startTimeout() }
@@ -164,8 +167,6 @@ package final class Elector {
         isCandidate = false
         voters = [:]
         favorite = other
-        // A proposal that still waits for the disk could only attract votes that are never counted.
-        outbox.removeAll { $0.message.op == .propose }
         persist()
         if votedFor == other { vote() }
         if !isRepeated || votedFor == other { startWaiting() }
@@ -244,7 +245,7 @@ package final class Elector {
         environment.log(10, .mon, "election: \(message.op) from rank \(sender) in epoch \(message.epoch)")
         member.peers.heard(from: sender)
         guard adoptsNoNewerMap(message) else { return }
-        noteContact(with: sender, scores: message.scoring)
+        noteContact(with: sender, scores: message.scoring, isCandidate: message.op == .propose)
         switch message.op {
         case .propose: handlePropose(message, from: sender, features)
         case .ack where isLate(message, from: sender): member.startElection()

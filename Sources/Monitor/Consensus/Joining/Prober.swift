@@ -321,7 +321,9 @@ package final class Prober: MemberComponent {
         // Of two committed monmaps, the newer one wins. A monmap of epoch 0 was never committed.
         if message.hasEverJoined, map.epoch > monmap.epoch {
             environment.log(10, .mon, "got newer or committed monmap epoch \(map.epoch)")
+            let knowsRemovedRanks = member.hasEverJoined && map.epoch - monmap.epoch == 1
             member.replaceMap(map)
+            if !knowsRemovedRanks { member.elector.tracker.reset() }
             bootstrap()
             return false
         }

@@ -30,6 +30,8 @@ extension Paxos {
     /// How much longer leases that depend on this monitor may remain valid, and the ranks that hold no such lease.
     var remainingPromise: (time: Duration, released: Set<Int>) {
         if member.hasFault(.forgetPromise) { return (.zero, Set(member.monmap.ranks.indices)) }
+        // No lease depends on a monitor that has never followed a leader, as in a new cluster.
+        if acceptedPN == 0, lastCommitted == 0 { return (.zero, Set(member.monmap.ranks.indices)) }
         let times = member.monmap.ranks.map {
             $0 == member.name
                 ? .zero

@@ -66,7 +66,6 @@ import Testing
         try #require(quorum.monitors[0].member.elector.tracker.reports.count == 3)
         try quorum.run("mon rm", ["name": "c"])
         for monitor in quorum.monitors.prefix(2) {
-            #expect(monitor.member.elector.tracker.isClean(rank: Int32(monitor.rank), monitorCount: 2))
             #expect(monitor.member.elector.tracker.totalScore(of: 2).liveCount == 0)
         }
     }
