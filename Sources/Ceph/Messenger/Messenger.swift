@@ -106,11 +106,13 @@ package final class Messenger: Sendable {
         EntityName(configuration.name.type, number.withLockedValue { $0 })
     }
 
-    /// Changes the number in this messenger's entity name, such as a monitor's rank. Peers learn the name
-    /// when a session begins, so every connection is closed, after its queued messages were written.
+    /// Changes the number in this messenger's entity name, such as a monitor's rank. Peers learn the name when a
+    /// session begins, so connections are closed, after their queued messages were written.
+    ///
+    /// Clients know a monitor by its address, and stay. They would drop a reply that arrives together with the close.
     package func rename(to number: Int64) {
         self.number.withLockedValue { $0 = number }
-        for connection in connections {
+        for connection in connections where connection.target != nil || connection.peerType == .mon {
             connection.flush()
             close(connection, notifying: .lossy)
         }

@@ -19,7 +19,7 @@ package protocol MessageTransport: AnyObject, Sendable {
     /// How long ago the peer last sent a keepalive; nil for a connection that has ended.
     func silence(of connection: ConnectionID) -> Duration?
     var unsentBytes: Int { get }
-    /// Changes this monitor's rank. All connections are closed and reopened under the new rank.
+    /// Changes this monitor's rank. Connections to monitors are closed and reopened under the new rank.
     func rename(to rank: Int)
     func giveUpMonitors(except known: Set<EntityAddressVector>)
     /// Tries to connect. Calls back on the monitor's loop.
@@ -321,9 +321,12 @@ package final class DaemonEnvironment: Environment {
 
     package func metadata() -> DaemonMetadata { hostMetadata }
 
+    /// The reply to `mon rm` may just have been sent, and Ceph's clients drop a reply that arrives together with the close.
     package func shutDownAsRemoved(_ reason: String) {
-        onShutdown?(nil)
-        onShutdown = nil
+        _ = schedule(after: .milliseconds(500)) { [weak self] in
+            self?.onShutdown?(nil)
+            self?.onShutdown = nil
+        }
     }
 
     package func restart(for change: StoreChange) {

@@ -147,10 +147,14 @@ package final class ServiceSet {
     }
 
     /// Sends one session its updates ahead of the other sessions, so that a reply can follow them.
+    ///
+    /// The monmap waits. A client leaves a monitor that the new map lacks, and would send its command again.
     package func publishNow(to session: Session) {
         guard !session.isClosed, !session.subscriptions.isEmpty, context.quorum.state != .synchronizing
         else { return }
-        for service in unpublished.joined() { service.checkSubscriptions(of: session) }
+        for service in unpublished.joined() where service !== monMaps {
+            service.checkSubscriptions(of: session)
+        }
     }
 
     /// Starts the services in a new quorum. A new cluster's first Paxos value must be its monmap.

@@ -115,34 +115,36 @@ import Testing
         for messenger in [client, monitor] { await messenger.shutdown() }
     }
 
-    @Test func `peers learn a new rank from new connections`() async throws {
+    @Test func `monitors learn a new rank from new connections, after the queued messages`() async throws {
         let monitor = try await network.monitor(0, served)
         let heard = Recorder()
-        let client = network.client(heard)
-        _ = client.connect(to: monitor.ownAddresses, type: .mon)
-        try await heard.wait { $0.ready == 1 }
-        monitor.rename(to: 4)
-        try await heard.wait { $0.resets == [.lossy] }
-        client.connect(to: monitor.ownAddresses, type: .mon).send(ping(1))
-        try await heard.wait { $0.sources == [EntityName(.mon, 4)] }
-        for messenger in [client, monitor] { await messenger.shutdown() }
+        let peer = try await network.monitor(1, heard)
+        let connection = monitor.connect(to: peer.ownAddresses, type: .mon)
+        try await served.wait { $0.ready == 1 }
+        let loop = try #require(connection.state.withLockedValue { $0.transport }).channel.eventLoop
+        let commit = ping(7)
+        loop.execute {
+            connection.send(commit)
+            monitor.rename(to: 4)
+        }
+        try await heard.wait { $0.tids == [7] }
+        try await served.wait { $0.resets == [.lossy] }
+        monitor.connect(to: peer.ownAddresses, type: .mon).send(ping(8))
+        try await heard.wait { $0.sources.contains(EntityName(.mon, 4)) }
+        for messenger in [peer, monitor] { await messenger.shutdown() }
     }
 
-    @Test func `a message that was sent before a new rank still arrives`() async throws {
+    @Test func `a client keeps its connection when the rank changes`() async throws {
         let monitor = try await network.monitor(0, served)
         let heard = Recorder()
         let client = network.client(heard)
         _ = client.connect(to: monitor.ownAddresses, type: .mon)
         try await served.wait { $0.ready == 1 }
         let connection = try #require(served.state.withLockedValue { $0.connections.first })
-        let loop = try #require(connection.state.withLockedValue { $0.transport }).channel.eventLoop
-        let reply = ping(7)
-        loop.execute {
-            connection.send(reply)
-            monitor.rename(to: 4)
-        }
-        try await heard.wait { $0.resets == [.lossy] }
-        #expect(heard.state.withLockedValue { $0.tids } == [7])
+        monitor.rename(to: 4)
+        try #require(!connection.isClosed)
+        connection.send(ping(7))
+        try await heard.wait { $0.tids == [7] }
         for messenger in [client, monitor] { await messenger.shutdown() }
     }
 

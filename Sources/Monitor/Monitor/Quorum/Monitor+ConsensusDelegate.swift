@@ -30,8 +30,7 @@ extension Monitor: ConsensusDelegate {
         case .monmapChanged(let old): mapChanged(from: old)
         case .quorumFormed(let metadata): activate(with: metadata)
         case .restarted(let hadQuorum):
-            // The changes are committed, and this monitor may not apply them for a long time.
-            forwarder.releaseReplies(upTo: .max)
+            forwarder.quorumEnded()
             if hadQuorum { sessionTable.scheduleOutOfQuorumCheck() }
             for service in services.all { service.restart() }
         case .otherLeaderSeen: for service in services.all { service.forgetBeacons() }

@@ -37,6 +37,13 @@ final class RequestForwarder: MonitorComponent {
 
     func quorumFormed() { forwardsSeen = ForwardsSeen() }
 
+    /// Replies to all commands that are committed. This monitor may not join a quorum again, as after its own removal.
+    func quorumEnded() {
+        releaseReplies(upTo: .max)
+        let committed = routed.filter { $0.value.request.committedMark != nil }.sorted { $0.key < $1.key }
+        for (tid, entry) in committed where answerIfApplied(entry.request) { routed[tid] = nil }
+    }
+
     func fullSyncStarted() { lastUnknownMark = lastRequestNumber }
 
     // MARK: The peon's side

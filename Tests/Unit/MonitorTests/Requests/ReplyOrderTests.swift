@@ -32,4 +32,21 @@ import Testing
         #expect(received.map { $0 is MMonCommandAck } == [false, true])
         #expect((received.last as? MMonCommandAck)?.result == 0)
     }
+
+    @Test(arguments: [0, 1])
+    func `the reply to a removal precedes the monmap that sends its client away`(rank: Int) throws {
+        let quorum = try SteppedQuorum(settings: [:])
+        let session = quorum.connect(EntityName(.client, 9), at: EntityAddressVector(), to: rank)
+        let monitor = quorum.monitors[rank]
+        monitor.receive(MessageEnvelope(MMonSubscribe(what: ["monmap": .init()])), on: session.connection)
+        try quorum.advance(seconds: 1)
+        // The leader's own reply may arrive only after the peon has left the quorum.
+        quorum.loses = { $0 is MRoute }
+        let earlier = quorum.sent.count
+        let command = #"{"prefix": "mon rm", "name": "\#(monitor.name)"}"#
+        let request = MMonCommand(fsid: monitor.monmap.fsid, command: [command])
+        monitor.receive(MessageEnvelope(request), on: session.connection)
+        try quorum.advance(seconds: 2)
+        #expect(quorum.sent.dropFirst(earlier).first?.message.body is MMonCommandAck)
+    }
 }
