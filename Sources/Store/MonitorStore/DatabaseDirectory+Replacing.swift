@@ -41,7 +41,8 @@ extension DatabaseDirectory {
             return false
         }
         return names.allSatisfy {
-            isData($0) || ["CURRENT", "CURRENT.new", "LOCK", "kv_backend"].contains($0)
+            isData($0)
+                || ["CURRENT", "CURRENT.new", "LOCK", "kv_backend", StoreExchange.unusedMark].contains($0)
         }
     }
 

@@ -28,9 +28,11 @@ extension StoreExchange {
         }
     }
 
-    /// The paths of the databases that earlier exchanges kept under `reason`, oldest first.
+    /// The paths of the databases that earlier exchanges kept under `reason`, oldest first. The new database of a killed
+    /// exchange has such a name too, and is left out.
     public static func kept(of directory: MonitorDirectory, reason: String) -> [String] {
         numbered("before-\(reason)", of: directory.database).map(\.path)
+            .filter { !FileSystem.exists("\($0)/\(unusedMark)") }
     }
 
     /// Restores a database that an exchange has kept, with its files as they were then.

@@ -7,9 +7,9 @@ import SystemSupport
 /// names, `store.db` and `kv_backend`, but Linux exchanges only one pair of names atomically. So `kv_backend` temporarily becomes a
 /// symlink into `store.db`, and switches with it:
 ///
-/// 1. The new database is built next to the old one, and renamed to the name that the old one will keep.
+/// 1. The new database is built next to the old one, marked as unused, and renamed to the name that the old one will keep.
 /// 2. Each database gets its own `kv_backend`, and the outer file becomes a symlink to `store.db/kv_backend`.
-/// 3. The two directories are exchanged.
+/// 3. The two directories are exchanged, and the mark is removed.
 /// 4. `kv_backend` becomes a regular file again.
 ///
 /// A `store.db` that must stay in its place, such as a link, a mount point or a directory with other files, holds the new and the kept database as subdirectories,
@@ -18,6 +18,8 @@ import SystemSupport
 /// The old database is locked from the start, so that no monitor can write to it.
 public final class StoreExchange {
     private static let innerBackend = "store.db/kv_backend"
+    /// The file by which a database with a kept name shows that it has never been the store.
+    static let unusedMark = "NEVER-USED"
 
     /// The path at which to make the new database. Nothing is there yet.
     public let newDatabase: String
@@ -67,6 +69,8 @@ public final class StoreExchange {
             DatabaseDirectory.remove(new)
             DatabaseDirectory.remove(UnfinishedDirectory.path(for: new))
         }
+        // An exchange may have been killed right after it took effect.
+        try Self.removeUnusedMark(from: database)
         isAtomic = DatabaseDirectory.canBeExchanged(database)
         let stem = isAtomic ? database : Self.innerStem(of: database)
         newDatabase = "\(stem).\(newSuffix)"
@@ -102,7 +106,11 @@ public final class StoreExchange {
             try step { try directory.writeBackend(engine, to: "\(dataDirectory)/kv_backend") }
             try step { for mark in marks { try? FileSystem.remove(mark) } }
         }
-        try step { try FileSystem.rename(newDatabase, to: oldDatabase) }
+        try step {
+            try FileSystem.write([], to: "\(newDatabase)/\(Self.unusedMark)", mode: 0o644)
+            try FileSystem.syncDirectory(newDatabase)
+            try FileSystem.rename(newDatabase, to: oldDatabase)
+        }
         do {
             if let dataDirectory {
                 try step { try directory.writeBackend(oldEngine, to: marks[0]) }
@@ -114,13 +122,23 @@ public final class StoreExchange {
         } catch {
             try? settleBackend(as: oldEngine)
             try translated { try FileSystem.rename(oldDatabase, to: newDatabase) }
+            try Self.removeUnusedMark(from: newDatabase)
             guard error is SystemError else { throw error }
             return false
         }
         // From here on the new database is the live one, even if a later step fails.
         try translated { try FileSystem.syncDirectory(parent) }
+        try Self.removeUnusedMark(from: directory.database)
         try settleBackend(as: engine)
         return true
+    }
+
+    private static func removeUnusedMark(from database: String) throws {
+        guard FileSystem.exists("\(database)/\(unusedMark)") else { return }
+        try translated {
+            try FileSystem.remove("\(database)/\(unusedMark)")
+            try FileSystem.syncDirectory(database)
+        }
     }
 
     private func linkBackend(in dataDirectory: String) throws {

@@ -56,6 +56,16 @@ import Testing
         #expect(try members(store) == ["0: \(expected) mon.a"])
     }
 
+    @Test func `undo ignores the database of an edit that an earlier version was killed in`() throws {
+        let edited = try SmallStore.copy(in: directory, as: "edited")
+        #expect(try Tool.run(edited, "monmap", "--add", "b=10.0.0.2").status == 0)
+        try FileManager.default.moveItem(
+            atPath: "\(edited)/store.db", toPath: "\(store)/store.db.before-monmap-1")
+        let before = try contents()
+        #expect(try Tool.run(store, "monmap", "--undo").status == 1)
+        #expect(try contents() == before)
+    }
+
     @Test func `undo stops if the monitor has committed OSD maps since the change`() throws {
         #expect(try Tool.run(store, "monmap", "--add", "b=10.0.0.2").status == 0)
         let last = try #require(

@@ -80,6 +80,11 @@ import Testing
         let found = try left.map(contents)
         #expect(found == Array(repeating: old.rawValue, count: 5) + Array(repeating: new.rawValue, count: 2))
         #expect(try contents(path) == new.rawValue)
+        // An undo must never install the new database.
+        let counts = try left.map {
+            StoreExchange.kept(of: try MonitorDirectory(path: $0), reason: "conversion").count
+        }
+        #expect(counts == found.map { $0 == new.rawValue ? 1 : 0 })
         let names = try FileManager.default.contentsOfDirectory(atPath: path).sorted()
         #expect(names == ["kv_backend", "store.db", "store.db.before-conversion-1"])
         let kept = try old.open("\(path)/store.db.before-conversion-1")

@@ -91,7 +91,7 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
     private func lastMembers(_ map: MonMap, _ directory: MonitorDirectory) throws -> MonMap {
         var map = map
         let present = try SnapshotStore(path: directory.database)
-        for path in StoreExchange.kept(of: directory, reason: "monmap").reversed() {
+        for path in databasesBeforeEdits(directory).reversed() {
             guard let kept = try? SnapshotStore(path: path), let earlier = try? StoredMonMap(in: kept),
                 try StoreComparison.agree(present, kept, outside: [StorePrefix.monMap, StorePrefix.mkfs])
             else { break }
@@ -277,8 +277,15 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
         try StoreAge.old(evidence).requireConfirmation(unless: yes, asksIfUnknown: false)
     }
 
+    /// Each edit raises the epoch. That also exposes the edits that were killed in earlier versions, which left no mark.
+    private func databasesBeforeEdits(_ directory: MonitorDirectory) -> [String] {
+        func epoch(_ path: String) -> UInt32? { try? StoredMonMap(in: SnapshotStore(path: path)).map.epoch }
+        let present = epoch(directory.database) ?? .max
+        return StoreExchange.kept(of: directory, reason: "monmap").filter { epoch($0) ?? 0 < present }
+    }
+
     private func restore(_ directory: MonitorDirectory) throws {
-        guard let kept = StoreExchange.kept(of: directory, reason: "monmap").last else {
+        guard let kept = databasesBeforeEdits(directory).last else {
             throw ToolError.notFound(
                 "nothing to undo: no database from before a monmap change exists next to "
                     + "\(directory.database)")

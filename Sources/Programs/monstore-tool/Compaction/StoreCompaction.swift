@@ -82,7 +82,8 @@ final class StoreCompaction {
         // An exchange locks the store, and removes unfinished new databases.
         let exchange = try StoreExchange(directory, by: directory.engine, reason: Self.reason)
         defer { extendLifetime(exchange) }
-        StoreExchange.kept(of: directory, reason: Self.reason).forEach(StoreExchange.discard)
+        StoreExchange.numbered("before-\(Self.reason)", of: database).map(\.path).forEach(
+            StoreExchange.discard)
         // Earlier versions used this name for a link, or for a database that they had replaced.
         try? FileSystem.removeTree("\(database).moving")
     }
