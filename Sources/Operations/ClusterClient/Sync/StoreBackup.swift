@@ -76,21 +76,26 @@ package struct StoreBackup {
     }
 
     /// Appends the commits since a backup.
-    /// - Returns: nil if no monitor has them any more.
+    /// - Returns: nil if they do not lead from the backup to the cluster's state, or no monitor has them any more.
     private func update(
         _ old: BackupStore, _ group: MultiThreadedEventLoopGroup
     ) async throws -> Outcome? {
         let known = max(1, try old.version(.lastCommitted(StorePrefix.paxos)) ?? 0)
+        guard let monMap = try? MonMap(ofCopy: old) else { return nil }
         var writer: BackupWriter?
+        var hasDiverged = false
         var last = known
         // The last known commit is fetched again, to verify that the cluster's history continues the backup's.
-        let result = try await StoreDownload.run(cluster, group, after: known - 1, callbacks: callbacks) {
+        let result = try await StoreDownload.run(
+            cluster, group, after: (known - 1, monMap), callbacks: callbacks
+        ) {
             commit in
-            guard case .put(let key, let value)? = commit.operations.first, let version = UInt64(key.key)
+            guard case .put(let key, let value)? = commit.operations.first, let version = UInt64(key.key),
+                !hasDiverged
             else { return }
             if version == known {
-                guard try old.value(of: key) == value else { throw otherCluster }
-                if writer == nil { writer = try BackupWriter(continuing: old) }
+                hasDiverged = try old.value(of: key) != value
+                if writer == nil, !hasDiverged { writer = try BackupWriter(continuing: old) }
             } else if version > last {
                 // After a switch to another monitor, commits up to `last` arrive again and are skipped.
                 try writer?.append(commit)
@@ -98,7 +103,7 @@ package struct StoreBackup {
             }
         }
         try writer?.finish()
-        guard result != nil else { return nil }
+        guard result != nil, !hasDiverged else { return nil }
         guard writer != nil else { throw otherCluster }
         return .appended(commits: last - known, version: last)
     }

@@ -112,6 +112,16 @@ package final class SyncSession {
         return Messenger(group: group, configuration: settings, dispatcher: dispatcher)
     }
 
+    /// Fetches the monitor's monmap. Offline edits change it without a commit.
+    package func monMap() async throws -> MonMap {
+        guard let connection else { throw Failure(description: "not connected to a monitor") }
+        connection.send(MessageEnvelope(MMonGetMap()))
+        let reply = try await next(connection, "no monmap within 30 s", seconds: 30) { event in
+            if case .monMap(let reply, _) = event { reply } else { nil }
+        }
+        return try MonMap.decode(from: reply.monMap)
+    }
+
     // MARK: Copying
 
     /// Fetches the entire store, or the commits after a known version.
@@ -219,7 +229,7 @@ package final class SyncSession {
                 throw Failure(description: timeoutMessage, isTimeout: true)
             case .ended(let kind, connection):
                 throw Failure(description: Self.text(kind), isFinal: Self.isFinal(kind))
-            case .ready(connection), .reply(_, connection):
+            case .ready(connection), .reply(_, connection), .monMap(_, connection):
                 if let found = wanted(event) { return found }
             default: break
             }
@@ -245,6 +255,7 @@ final class SyncReplies: Dispatcher {
     enum Event: Sendable {
         case ready(Connection)
         case reply(MMonSync, Connection)
+        case monMap(MMonMap, Connection)
         case ended(ResetKind, Connection)
         /// The wait with this number has timed out.
         case timedOut(Int)
@@ -259,6 +270,7 @@ final class SyncReplies: Dispatcher {
 
     func received(_ message: MessageEnvelope, on connection: Connection, reservation: MessageReservation) {
         if let reply = message.body as? MMonSync { queue.yield(.reply(reply, connection)) }
+        if let reply = message.body as? MMonMap { queue.yield(.monMap(reply, connection)) }
     }
 
     func reset(_ connection: Connection, _ kind: ResetKind) { queue.yield(.ended(kind, connection)) }

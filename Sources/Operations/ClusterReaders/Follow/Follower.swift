@@ -39,8 +39,8 @@ package final class Follower {
     private var nextDailyCopy = ContinuousClock.now
     private var copyDelay = Follower.copyDelays.lowerBound
     private var reportedFailures: Set<String> = []
-    /// Whether the monitors' addresses were read from the archive.
-    private var hasReadArchivedAddresses = false
+    /// The archive's newest monmap; nil if it is unreadable, or if the archive has missed one.
+    private var monMap: MonMap?
 
     package init(
         _ writer: ArchiveWriter, _ cluster: MonClientConfiguration, _ group: any EventLoopGroup,
@@ -66,6 +66,7 @@ package final class Follower {
 
     /// Runs until the archive turns out to be another cluster's, or the key is rejected before the first copy.
     package func run() async throws {
+        readMonMap()
         while true {
             for monitor in monitors {
                 do {
@@ -79,7 +80,6 @@ package final class Follower {
                 }
             }
             if !reportedFailures.isEmpty {
-                learnAddresses()
                 do { try session.reloadKeyring() } catch { reportFailure("\(error)") }
             }
             try await Task.sleep(for: .seconds(1))
@@ -91,11 +91,14 @@ package final class Follower {
         isContinuous = false
         try await session.open(monitor)
         isContinuous = try await continuesArchive()
+        // The commits that are fetched next include this monmap, unless it was an offline edit.
+        var served: MonMap? = try await session.monMap()
         var newest = ContinuousClock.now
         while .now - newest < Self.idleTimeout {
             let before = recorder.newest
             let isUpToDate = try await fetchCommits()
-            if !isUpToDate || isCopyDue { try await copyAll(from: monitor) }
+            if let served = served.take(), monMap?.lacks(served) == true { monMap = nil }
+            if !isUpToDate || monMap == nil || isCopyDue { try await copyAll(from: monitor) }
             if recorder.newest != before {
                 newest = .now
                 if !reportedFailures.isEmpty { report("\(monitor): following again") }
@@ -156,7 +159,7 @@ package final class Follower {
             version += 1
             guard version <= limit else { return }
             recorder.add(commit, version: version)
-            learnAddresses(from: commit)
+            for map in Self.monMaps(in: commit) { advance(to: map) }
         }
         guard result != nil else { return false }
         recorder.endFetch()
@@ -192,10 +195,12 @@ package final class Follower {
         let copy = try writer.beginCopy(at: recorder.now)
         var polled = ContinuousClock.now
         var stamp: UTime?
+        var copiedMaps: [MonMap] = []
         let result = try await session.copy(
             after: nil,
             write: { part in
                 stamp = [stamp, Self.latestStamp(inPaxosValuesOf: part)].compactMap(\.self).max()
+                copiedMaps += Self.monMaps(in: part)
                 try copy.append(part)
             },
             pause: {
@@ -209,6 +214,7 @@ package final class Follower {
         // The old segment gets the commits up to the copy, so that no state is missing. The copy is usable without them.
         _ = try? await fetchCommits(upTo: result.version)
         try recorder.finish(copy, version: result.version, stamp: stamp)
+        monMap = copiedMaps.max { $0.epoch < $1.epoch } ?? MonMap()
         return result
     }
 
@@ -237,27 +243,37 @@ package final class Follower {
         }
     }
 
-    /// Takes monitor addresses from a committed monmap, because the configured addresses become outdated.
-    private func learnAddresses(from commit: StoreTransaction) {
-        for case .put(let key, let value) in commit.operations
-        where key.prefix == StorePrefix.monMap && UInt64(key.key) != nil {
-            guard let map = try? MonMap.decode(from: value) else { continue }
-            let members = map.ranks.compactMap { map.monitors[$0]?.publicAddresses }
-            monitors = members + monitors.filter { !members.contains($0) }
+    private static func monMaps(in transaction: StoreTransaction) -> [MonMap] {
+        transaction.operations.compactMap { operation in
+            guard case .put(let key, let value) = operation, key.prefix == StorePrefix.monMap,
+                UInt64(key.key) != nil
+            else { return nil }
+            return try? MonMap.decode(from: value)
         }
     }
 
-    /// Takes monitor addresses from the archive's newest monmap, for when the configured addresses fail.
-    private func learnAddresses() {
-        guard !hasReadArchivedAddresses,
-            let state = try? Archive(path: writer.path, secret: secret).state(at: nil),
-            let version = try? state.store.version(.lastCommitted(StorePrefix.monMap)),
-            let value = try? state.store.value(of: StoreKey(StorePrefix.monMap, "\(version)"))
-        else { return }
-        hasReadArchivedAddresses = true
-        var change = StoreTransaction()
-        change.put(StorePrefix.monMap, version, value)
-        learnAddresses(from: change)
+    /// Records a committed monmap. After a failed write, it may arrive again.
+    private func advance(to map: MonMap) {
+        learnAddresses(from: map)
+        guard let known = monMap, map.epoch > known.epoch else { return }
+        monMap = map.epoch - known.epoch == 1 ? map : nil
+    }
+
+    private func readMonMap() {
+        guard let state = try? Archive(path: writer.path, secret: secret).state(at: nil) else { return }
+        monMap = try? MonMap(ofCopy: state.store)
+        // The configured addresses come first, because the monitors may have moved since.
+        monitors += (monMap.map(Self.addresses) ?? []).filter { !monitors.contains($0) }
+    }
+
+    /// The configured addresses become outdated.
+    private func learnAddresses(from map: MonMap) {
+        let members = Self.addresses(in: map)
+        monitors = members + monitors.filter { !members.contains($0) }
+    }
+
+    private static func addresses(in map: MonMap) -> [EntityAddressVector] {
+        map.ranks.compactMap { map.monitors[$0]?.publicAddresses }
     }
 
     /// Reports each distinct failure once, until commits arrive again.
