@@ -1,4 +1,5 @@
 import CephCommon
+import CephEncoding
 import MonitorStore
 
 // Checks of the Paxos services. Each has one value for each version from `first_committed` to
@@ -27,6 +28,26 @@ private struct ServiceState {
 }
 
 extension StoreChecker {
+    /// Finds services that have lost all their keys. While the Paxos log begins at version 1, its replay shows that.
+    mutating func checkRequiredServices(_ release: CephRelease) throws {
+        guard let first = try counter(.firstCommitted(StorePrefix.paxos)), first > 1,
+            try reader.value(of: .inSync) == nil
+        else { return }
+        var required = [StorePrefix.monMap, StorePrefix.osdMap, StorePrefix.auth]
+        // A recovery begins the log with an empty value, and its monitor creates the other services.
+        let oldest = try value(StoreKey(StorePrefix.paxos, "\(first)"), as: StoreTransaction.self)
+        if oldest?.isEmpty == false {
+            required +=
+                [StorePrefix.log, StorePrefix.mdsMap] + (release >= .luminous ? [StorePrefix.mgr] : [])
+        }
+        for prefix in required where scan.prefixes[prefix] == nil {
+            list.add(
+                .error, prefix,
+                "has no keys, but every cluster has this service; a monitor would start it empty",
+                fix: .advice(Self.elsewhere))
+        }
+    }
+
     mutating func checkService(_ service: StoreService, _ replay: PaxosReplay?) throws {
         let prefix = service.prefix
         let state = ServiceState(

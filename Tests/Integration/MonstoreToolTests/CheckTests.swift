@@ -38,6 +38,14 @@ import Testing
         #expect(findings?.first?["key"] as? String == "osdmap/full_7")
     }
 
+    @Test(arguments: ["auth", "osdmap", "mdsmap"])
+    func `A service without any key is an error`(service: String) throws {
+        try Tool.run(store, "rm-prefix", service, "--no-undo")
+        try Tool.run(store, "set", "paxos", "first_committed", "ver", "59", "--no-undo")
+        let result = try Tool.run(store, "check")
+        #expect(result.text.contains("ERROR \(service): has no keys"), "\(result.text)")
+    }
+
     @Test func `Warnings alone have a status of their own`() throws {
         try Tool.run(store, "set", "mon_sync", "in_sync", "ver", "1", "--no-undo")
         let result = try Tool.run(store, "check")

@@ -130,7 +130,9 @@ struct Repair: ParsableCommand, StoreWritingCommand {
                 try output.line(line)
                 try output.flush()
             })
-        return (report, try repairer.lost(of: salvaged?.lostKeys ?? [], after: report))
+        let doubts = RepairDoubts(salvaged?.gaps ?? [])
+        try doubts.write(to: copy)
+        return (doubts.added(to: report), try repairer.lost(of: salvaged?.lostKeys ?? [], after: report))
     }
 
     private func writeNextSteps(

@@ -8,6 +8,9 @@ public struct LostPart: Sendable, CustomStringConvertible {
     public let reason: String
     /// The keys that were written or deleted there, as far as their names can be read.
     public let keys: [[UInt8]]
+    /// For a part of a table, the readable keys before and after it in that table, if there are any.
+    package internal(set) var after: [UInt8]?
+    package internal(set) var before: [UInt8]?
 
     init(file: String, offset: Int? = nil, reason: String, keys: [[UInt8]] = []) {
         (self.file, self.offset, self.reason, self.keys) = (file, offset, reason, keys)

@@ -69,6 +69,9 @@ final class SalvagedTableCursor: InternalCursor {
     private let data: BlockCursor
     private var position = 0
     private let onLoss: (LostPart) -> Void
+    /// The last readable key, and the parts after it that are reported once the next key is known.
+    private var lastKey: [UInt8]?
+    private var lost: [LostPart] = []
 
     init(_ table: SalvagedTable, onLoss: @escaping (LostPart) -> Void) {
         self.table = table
@@ -82,11 +85,13 @@ final class SalvagedTableCursor: InternalCursor {
 
     override func seekToFirst() {
         position = 0
+        lastKey = nil
         isValid = false
         loadBlocks()
     }
 
     override func next() {
+        if isValid { lastKey = Array(key.userBytes) }
         attempt { try data.next() }
         if !isValid { loadBlocks() }
     }
@@ -108,6 +113,12 @@ final class SalvagedTableCursor: InternalCursor {
                 try data.seekToFirst()
             }
         }
+        for var part in lost {
+            part.after = lastKey
+            part.before = isValid ? Array(key.userBytes) : nil
+            onLoss(part)
+        }
+        lost = []
     }
 
     private func attempt(_ body: () throws -> Void) {
@@ -115,7 +126,7 @@ final class SalvagedTableCursor: InternalCursor {
             try body()
         } catch let error as DatabaseReaderError {
             isValid = false
-            onLoss(LostPart(error))
+            lost.append(LostPart(error))
         } catch {
             isValid = false
         }

@@ -14,6 +14,9 @@ extension Rescue {
     /// Keys of `config-key` that were in corrupt parts of the newest store, and that an older one still has.
     package var filledKeys: [String] { fillings.map(\.key) }
 
+    /// The config-keys of the new store.
+    var configKeys: [(key: String, value: ByteBuffer)] { (configuration?.configKeys ?? []) + fillings }
+
     private var fillings: [(key: String, value: ByteBuffer)] {
         guard let newest = configuration, newest.isCorrupt else { return [] }
         var found: [String: ByteBuffer] = [:]
@@ -52,27 +55,5 @@ extension Rescue {
         return Set(
             keys.filter { $0.hasPrefix("dm-crypt/osd/") && $0.hasSuffix("/luks") }
                 .map { String($0.dropFirst(13).dropLast(5)) })
-    }
-}
-
-extension StoreSource.Gap {
-    /// Whether a key may have been in the lost part.
-    func mayHide(_ key: StoreKey) -> Bool {
-        guard keys.isEmpty else { return keys.contains(key) }
-        return after.map { StoreKey.precedes($0, key) } ?? true
-            && (before.map { StoreKey.precedes(key, $0) } ?? true)
-    }
-
-    /// `between osdmap/7 and paxos/12`
-    package var location: String {
-        guard keys.isEmpty else {
-            return keys.prefix(5).map(\.description).joined(separator: ", ") + (keys.count > 5 ? ", …" : "")
-        }
-        return switch (after, before) {
-        case (let after?, let before?): "between \(after) and \(before)"
-        case (let after?, nil): "after \(after)"
-        case (nil, let before?): "before \(before)"
-        case (nil, nil): "everywhere"
-        }
     }
 }

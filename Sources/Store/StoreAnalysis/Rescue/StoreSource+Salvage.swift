@@ -30,29 +30,13 @@ package struct SalvagedCopy {
         let salvaged = try SalvagedStore(path: database)
         let cursor = salvaged.makeCursor()
         let builder = try StoreEngine.leveldb.build(scratch)
-        var gaps = salvaged.lostParts.map { part -> StoreSource.Gap in
-            var gap = StoreSource.Gap(reason: part.description, after: nil, before: nil)
-            gap.keys = part.keys.map { $0.withUnsafeBytes { StoreKey(combined: $0) } }
-            return gap
-        }
-        var last: StoreKey?
-        /// Corrupt blocks are found while the cursor passes them.
-        func note(before next: StoreKey?) {
-            for part in salvaged.lostParts.dropFirst(gaps.count) {
-                gaps.append(StoreSource.Gap(reason: part.description, after: last, before: next))
-            }
-        }
         try cursor.seekToFirst()
         while cursor.isValid {
-            let key = StoreKey(combined: cursor.rawKey)
-            note(before: key)
             try builder.put(cursor.rawKey, cursor.rawValue)
-            last = key
             try cursor.next()
         }
-        note(before: nil)
         try builder.finish()
         store = try SnapshotStore(path: scratch)
-        (self.gaps, mayBeOld) = (gaps, salvaged.mayBeOld)
+        (gaps, mayBeOld) = (salvaged.gaps, salvaged.mayBeOld)
     }
 }

@@ -5,19 +5,6 @@ import NIOCore
 
 /// The readable contents of a store that may be corrupt. Lost values are recovered from its Paxos log if possible.
 package final class StoreSource {
-    /// A part of the files that cannot be read, and the keys between which it lies.
-    package struct Gap: Sendable {
-        package let reason: String
-        package let after: StoreKey?
-        package let before: StoreKey?
-        /// For a part of a write-ahead log, the keys that were written there, as far as they can be read.
-        var keys: [StoreKey] = []
-
-        package init(reason: String, after: StoreKey?, before: StoreKey?) {
-            (self.reason, self.after, self.before) = (reason, after, before)
-        }
-    }
-
     /// The store's path, as shown in reports.
     package let name: String
     package let gaps: [Gap]

@@ -1,0 +1,73 @@
+import CephCommon
+import MonitorStore
+
+extension StoreSource {
+    /// A part of the files that cannot be read, and the keys between which it lies.
+    package struct Gap: Sendable {
+        package let reason: String
+        package let after: StoreKey?
+        package let before: StoreKey?
+        /// For a part of a write-ahead log, the keys that were written there, as far as they can be read.
+        var keys: [StoreKey] = []
+
+        package init(reason: String, after: StoreKey?, before: StoreKey?) {
+            (self.reason, self.after, self.before) = (reason, after, before)
+        }
+    }
+}
+
+extension StoreSource.Gap {
+    /// Whether a key may have been in the lost part. A table sorts a key's newer values first, so `before` is included.
+    func mayHide(_ key: StoreKey) -> Bool {
+        guard keys.isEmpty else { return keys.contains(key) }
+        return after.map { StoreKey.precedes($0, key) } ?? true
+            && (before.map { !StoreKey.precedes($0, key) } ?? true)
+    }
+
+    /// `between osdmap/7 and paxos/12`
+    package var location: String {
+        guard keys.isEmpty else {
+            return keys.prefix(5).map(\.description).joined(separator: ", ") + (keys.count > 5 ? ", …" : "")
+        }
+        return switch (after, before) {
+        case (let after?, let before?): "between \(after) and \(before)"
+        case (let after?, nil): "after \(after)"
+        case (nil, let before?): "before \(before)"
+        case (nil, nil): "everywhere"
+        }
+    }
+
+    /// Whether only numbered versions of one service can be lost. A check finds each missing one by the service's counters.
+    private var hidesOnlyVersions: Bool {
+        guard let after, let before, after.prefix == before.prefix,
+            StoreScan.versionedPrefixes.contains(after.prefix)
+        else { return false }
+        let names = [after.key, before.key]
+        return names.allSatisfy { versionNumber($0) != nil } || names.allSatisfy { fullNumber($0) != nil }
+    }
+
+    /// What a salvaged copy may lack although it passes a check; nil if a check would notice the loss.
+    package var doubt: String? {
+        guard !hidesOnlyVersions else { return nil }
+        guard after != nil || before != nil else {
+            return "any key may be missing or outdated" + (keys.isEmpty ? "" : ", such as \(location)")
+        }
+        let prefixes = StoreScan.versionedPrefixes.union(StoreScan.otherPrefixes).sorted().filter {
+            $0 == after?.prefix || mayHide(StoreKey($0, ""))
+        }
+        return "keys \(location) may be missing or outdated, in \(prefixes.joined(separator: ", "))"
+    }
+}
+
+extension SalvagedStore {
+    /// The unreadable parts. The list is complete after a full pass.
+    package var gaps: [StoreSource.Gap] {
+        func key(_ bytes: [UInt8]) -> StoreKey { bytes.withUnsafeBytes { StoreKey(combined: $0) } }
+        return lostParts.map { part in
+            var gap = StoreSource.Gap(
+                reason: part.description, after: part.after.map(key), before: part.before.map(key))
+            gap.keys = part.keys.map(key)
+            return gap
+        }
+    }
+}
