@@ -20,6 +20,25 @@ import Testing
         return try StoreSource(name: "old", damaged.store)
     }
 
+    @Test func `a newer store that has lost its full versions adds its keys to those of an older store`()
+        throws
+    {
+        let (older, newer) = (try DamagedStore(), try DamagedStore())
+        let last = try #require(try newer.store.version("auth", "last_committed"))
+        for key in try newer.store.keys(of: "auth") { newer.erase("auth", key) }
+        let name = AuthEntityName(.client, "later")
+        var change = StoreTransaction()
+        let added = AuthVersion([AuthMonitorIncremental(.add(name, EntityAuth()), level: .pacific)])
+        change.put("auth", last + 5, added.encoded())
+        try newer.store.apply(change)
+        var inputs = Rescue.Inputs()
+        inputs.old = try [newer, older].map { try StoreSource(name: "old", $0.store) }
+        inputs.members = [("a", nil)]
+        let keys = try Rescue(inputs).authKeys.state.keys.secrets
+        #expect(keys.contains(name))
+        #expect(keys.contains(Self.administrator))
+    }
+
     @Test func `the admin keyring is used if the store lacks its key, and other keyrings are not`() throws {
         let text = """
             [client.admin]

@@ -27,10 +27,17 @@ package struct RescuedAuth {
     ///   - rings: the keyrings of daemons and clients, and the keys that were collected from OSDs.
     ///   - osds: the numbers of the OSDs that exist.
     init(_ old: [StoreSource], _ rings: [KeyRing], osds: Set<Int32>) {
-        let lists = old.compactMap { source in Self.newest(in: source).map { (source, $0.state, $0.version) }
+        let lists = old.compactMap { source in Self.newest(in: source).map { (source: source, auth: $0) } }
+        // A store that has lost its full version knows only the keys that have changed since.
+        let best = lists.max {
+            ($0.auth.isComplete ? 1 : 0, $0.auth.version) < ($1.auth.isComplete ? 1 : 0, $1.auth.version)
         }
-        let best = lists.max { $0.2 < $1.2 }
-        (source, state, version) = (best?.0, best?.1 ?? AuthFull(), best?.2 ?? 0)
+        (source, state, version) = (best?.source, best?.auth.state ?? AuthFull(), best?.auth.version ?? 0)
+        for later in lists.map(\.auth).sorted(by: { $0.version < $1.version }) where later.version > version {
+            for (name, auth) in later.state.keys.secrets { state.keys.secrets[name] = auth }
+            state.maxGlobalID = max(state.maxGlobalID, later.state.maxGlobalID)
+            version = later.version
+        }
         var found: CephMap<AuthEntityName, [EntityAuth]> = [:]
         for ring in rings {
             for (name, auth) in ring.keys where name.description != "mon." {
@@ -114,7 +121,7 @@ package struct RescuedAuth {
     }
 
     /// A store's newest auth database: a full version plus the later incrementals, up to the first that is lost.
-    static func newest(in source: StoreSource) -> (state: AuthFull, version: UInt64)? {
+    static func newest(in source: StoreSource) -> (state: AuthFull, version: UInt64, isComplete: Bool)? {
         let fulls = source.keys(of: StorePrefix.auth).compactMap { key in
             StoreKeyName.version(ofFull: key)
         }
@@ -127,6 +134,7 @@ package struct RescuedAuth {
             break
         }
         let changes = source.versions(of: StorePrefix.auth).reversed().filter { $0 > version }
+        let isComplete = version > 0 || changes.first == 1
         if version == 0, let first = changes.first { version = first - 1 }
         for number in changes {
             guard number == version + 1,
@@ -135,7 +143,7 @@ package struct RescuedAuth {
             else { break }
             version = number
         }
-        return version > 0 && !state.keys.secrets.isEmpty ? (state, version) : nil
+        return version > 0 && !state.keys.secrets.isEmpty ? (state, version, isComplete) : nil
     }
 
     mutating func ensureAdministrator(_ key: CryptoKey) -> Bool {
