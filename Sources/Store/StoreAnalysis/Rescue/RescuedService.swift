@@ -90,7 +90,11 @@ package struct RescuedService: Sendable {
     ) throws {
         for prefix in kind.others { try Self.copy(prefix, from: source, apply: apply) { _ in true } }
         switch kind.service {
-        case StorePrefix.health: try Self.copy(StorePrefix.health, from: source, apply: apply) { _ in true }
+        case StorePrefix.health:
+            // The checks describe the lost monitors, and would be shown until each service has committed again.
+            try Self.copy(StorePrefix.health, from: source, apply: apply) {
+                $0 == "mutes" || Self.counters.contains($0)
+            }
         case StorePrefix.mgr, StorePrefix.mdsMap:
             try apply(raised(source, fsMap, level))
         case StorePrefix.log:
