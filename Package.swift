@@ -355,8 +355,10 @@ let package = Package(
         .testTarget(
             name: "ClusterRecoveryTests",
             dependencies: [
-                "CephCluster", "CephEncoding", "CephPlacement", "ClusterRecovery", "MonitorStore",
-                "StoreAnalysis", "TestSupport",
+                "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephPlacement",
+                "ClusterRecovery",
+                "Consensus", "Monitor", "MonitorHarness", "MonitorStore", "SeededRandom", "StoreAnalysis",
+                "TestClusters", "TestSupport",
             ],
             path: "Tests/Unit/ClusterRecoveryTests"),
         .testTarget(

@@ -151,7 +151,7 @@ package final class Recovery {
     /// Reads all sources that were collected so far, and plans the new store.
     package func makePlan() throws -> Plan {
         let sources = try RecoverySources(
-            osdMaps: found.osds.map(\.path), old: found.stores + target.earlierStores,
+            osdMaps: found.osds.map(\.path), old: found.stores, replaced: target.earlierStores,
             keyrings: found.keyrings,
             scratch: scratch, context: context, name: remote.displayName)
         let contents = try RescuePlan(sources, members: settings.members, dataDirectory: target.path)

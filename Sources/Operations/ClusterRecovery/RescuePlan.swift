@@ -19,6 +19,7 @@ package struct RescuePlan {
         var inputs = sources.inputs
         inputs.members =
             members.isEmpty ? [(Deployment.member(ofDirectory: dataDirectory), nil)] : Self.parse(members)
+        inputs.now = Self.now
         var rescue = try Rescue(inputs)
         hasNewAdminKey = rescue.ensureAdministrator(Self.newKey(rescue.kindOfNewKeys))
         // A monitor prefers the key in its store, which a rotation has made newer than some keyrings.
@@ -35,9 +36,10 @@ package struct RescuePlan {
         }
     }
 
+    private static var now: UTime { UTime(seconds: UInt32(clamping: Int(Date().timeIntervalSince1970))) }
+
     private static func newKey(_ kind: CryptoKey.Kind) -> CryptoKey {
         var random = SystemRandomNumberGenerator()
-        let now = UTime(seconds: UInt32(clamping: Int(Date().timeIntervalSince1970)))
         return .generate(kind, now: now, using: &random)
     }
 

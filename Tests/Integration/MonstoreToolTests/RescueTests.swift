@@ -82,6 +82,13 @@ import Testing
         #expect(!steps.contains(where: fromStore.text.contains), "\(fromStore.text)")
     }
 
+    @Test func `The health checks of the lost monitors are not recovered`() throws {
+        try #require(try Tool.run(old, "exists", "health", "osdmap").status == 0)
+        try #require(try Tool.run(new, "rescue", "--old", old).status == 0)
+        #expect(try Tool.run(new, "exists", "health", "osdmap").status == 1)
+        #expect(try Tool.run(new, "exists", "health", "mutes").status == 0)
+    }
+
     @Test func `A non-empty target directory is left unchanged`() throws {
         let result = try Tool.run(old, "rescue", "--old", old)
         #expect(result.status == 64)
@@ -121,7 +128,8 @@ import Testing
 
     @Test func `a rescue refuses to mix a survivor with a retired monitor that went on committing`() throws {
         let result = try Tool.run("\(directory.path)/mon.b", "rescue", "--old", old, try makeSurvivor())
-        #expect(result.status != 0 && result.errorText.contains("different monmaps"), "\(result.errorText)")
+        #expect(result.status != 0)
+        #expect(result.errorText.contains("only in \(old): config-key stray"), "\(result.errorText)")
     }
 
     @Test func `two monmaps of one epoch show a split that the trimmed logs no longer show`() throws {

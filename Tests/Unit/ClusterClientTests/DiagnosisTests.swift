@@ -131,6 +131,16 @@ final class DiagnosisTests {
         #expect(text.contains("has retired mon.b, mon.c") && !text.contains("fix,"))
     }
 
+    @Test func `a higher epoch from before a recovery retires nobody`() {
+        for index in 0..<3 { stop(index) }
+        var (old, recovered) = (Self.map(1002, [0]), Self.map(1000, [1]))
+        old.modified = "2026-01-01T00:00:00.000000Z"
+        recovered.modified = "2026-06-01T00:00:00.000000Z"
+        addStore(0, old)
+        addStore(1, recovered)
+        #expect(blamed == ["- other_monmap"])
+    }
+
     @Test func `the store of a removed monitor is named, and not started`() {
         for index in 0..<3 { stop(index) }
         addStore(0, Self.map(2, [0, 1]))

@@ -13,6 +13,8 @@ struct ClusterView: Sendable {
     let isMonMapUnused: Bool
     /// A monitor that this monmap lacks, and whose history may be the right one: it is in a quorum, or the monmap is unused.
     let rival: MonitorStatus?
+    /// A monitor whose monmap has a lower epoch, but is of a later history, as after a recovery from OSDs alone.
+    let restarted: (name: String, monmap: MemberList)?
     private let history: [MemberList]
 
     init(_ monitors: [ObservedMonitor], _ host: HostFacts) {
@@ -30,6 +32,8 @@ struct ClusterView: Sendable {
         let quorums = statuses.filter(\.isInQuorum)
         (self.fsid, monmap, holder) = (fsid, newest?.1, "mon.\(newest?.0 ?? "")")
         quorum = quorums.first { $0.members.count { members.contains($0.name) } > members.count / 2 }
+        let current = quorum?.monmap.epoch == epoch
+        restarted = maps.first { !current && newest?.1.conflicts(with: $0.1) == true }
         // A removal takes effect at once, so only a monmap that was the same at the first look counts.
         let lasting = monitors.compactMap(\.earlier.status?.monmap.epoch)
         let isUnused = monitors.contains { $0.local?.name == newest?.0 && $0.local?.hasUnusedMonMap == true }

@@ -57,6 +57,12 @@ struct FaultRules: Sendable {
 
     /// A monitor that a newer monmap lacks is in use, as after a recovery whose retired monitors were started again.
     private var split: QuorumFinding? {
+        if let (name, map) = cluster.restarted, let highest = cluster.monmap {
+            return QuorumFinding(
+                .otherMonMap,
+                "\(cluster.holder) has monmap \(highest.text), but mon.\(name) has a later one, \(map.text)",
+                summary: "the monitors have two different monmaps")
+        }
         guard let rival = cluster.rival, let newest = cluster.monmap else { return nil }
         let state = rival.isInQuorum ? "is in a quorum" : "runs"
         var evidence =

@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import StoreAnalysis
 
 /// A monitor's `mon_status`.
 struct MonitorStatus: Decodable, Sendable {
@@ -35,6 +36,16 @@ struct MemberList: Decodable, Sendable {
     let minMonRelease: UInt8?
     /// In the order of their ranks.
     let mons: [Member]
+    /// The time of the last change, as a text that sorts by time.
+    var modified: String?
+
+    /// Whether this monmap has a higher epoch than `other`, but is not its successor.
+    func conflicts(with other: MemberList) -> Bool {
+        guard let own = modified, let theirs = other.modified, other.epoch > 0, epoch > other.epoch else {
+            return false
+        }
+        return !StoreLineage.isLater(monMap: (UInt64(epoch), own), than: (UInt64(other.epoch), theirs))
+    }
 
     var text: String { "e\(epoch) with " + mons.map(\.text).joined(separator: ", ") }
 
@@ -46,7 +57,7 @@ extension MemberList {
         let members = map.ranks.map { Member($0, at: map.monitors[$0]?.publicAddresses.addresses ?? []) }
         self.init(
             epoch: Int(map.epoch), fsid: "\(map.fsid)", minMonRelease: map.minMonRelease.rawValue,
-            mons: members)
+            mons: members, modified: map.lastChanged.zuluDescription)
     }
 }
 

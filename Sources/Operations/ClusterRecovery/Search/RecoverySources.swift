@@ -21,9 +21,11 @@ package struct RecoverySources {
     /// - Parameters:
     ///   - osdMaps: data directories of stopped OSDs, or stores with extracted maps.
     ///   - old: monitor stores, backups and archives.
+    ///   - replaced: the stores that earlier recoveries have replaced, oldest first.
     ///   - name: returns the name to show for a path.
     package init(
-        osdMaps: [String], old: [String], keyrings: [String], scratch: ScratchDirectory,
+        osdMaps: [String], old: [String], replaced: [String] = [], keyrings: [String],
+        scratch: ScratchDirectory,
         context: RecoveryContext,
         name: (String) -> String = { $0 }
     ) throws {
@@ -32,7 +34,8 @@ package struct RecoverySources {
             try context.openSource(at: path, named: name, scratch: scratch.newPath())
         }
         for path in keyrings { try readKeyrings(path) }
-        for path in old {
+        var replacedSources: [StoreSource] = []
+        for path in old + replaced {
             defer { readKeyring("\(path)/keyring") }
             if let record = (try? MonitorDirectory(path: path))?.unfinishedMove {
                 context.report(
@@ -44,35 +47,24 @@ package struct RecoverySources {
             let source = try open(path, named: name(path))
             // A store of maps extracted from OSDs has no Paxos log, and only the OSDs' keys.
             if source.isCollected { try add(source, path) } else { inputs.old.append(source) }
+            if replaced.contains(path) { replacedSources.append(source) }
         }
-        try refuseSplitHistories()
         let osds = osdMaps.compactMap(OSDDirectory.init)
         for path in osdMaps where !osds.contains(where: { $0.path == path }) {
             try add(open(path, named: name(path)), path)
         }
-        guard !osds.isEmpty else { return }
-        // All local OSDs add their maps to one store, which is opened after the last of them.
-        let collected = try CollectedMaps(of: osds, in: scratch.newPath(), report: context.report)
-        warnings += collected.warnings
-        try add(open(collected.store, named: "local OSDs"), collected.store)
-        for osd in osds { for keyring in osd.keyrings { readKeyring(keyring) } }
-    }
-
-    /// Each service is taken from the store with its highest version, which would mix the histories of two quorums.
-    private func refuseSplitHistories() throws {
-        let entries = StoreRanking(inputs.old, member: Deployment.member(ofDirectory:)).entries
-        guard let first = entries.first else { return }
-        let rivals = entries.filter { entry in
-            entry.hasOwnHistory && entry.sharesMonMap(with: first)
-                && entry.profile.monMap?.fsid == first.profile.monMap?.fsid
-                && entry.profile.monMap?.ranks != first.profile.monMap?.ranks
+        if !osds.isEmpty {
+            // All local OSDs add their maps to one store, which is opened after the last of them.
+            let collected = try CollectedMaps(of: osds, in: scratch.newPath(), report: context.report)
+            warnings += collected.warnings
+            try add(open(collected.store, named: "local OSDs"), collected.store)
         }
-        guard let other = rivals.first else { return }
-        throw RecoveryError(
-            .refused,
-            "cannot use both \(first.source.name) and \(other.source.name): they have different monmaps, and each may "
-                + "have commits that the other lacks. 'monstore-tool STORE compare OTHER' shows what each has; leave one side "
-                + "out, or move it to a directory that recover does not search, such as /srv")
+        for osd in osds { for keyring in osd.keyrings { readKeyring(keyring) } }
+        do {
+            try inputs.chooseHistory(replaced: replacedSources)
+        } catch let rivals as RivalStores {
+            throw RecoveryError(.refused, rivals.description)
+        }
     }
 
     private mutating func add(_ maps: StoreSource, _ path: String) throws {

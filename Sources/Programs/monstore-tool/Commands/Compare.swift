@@ -1,5 +1,4 @@
 import ArgumentParser
-import ByteText
 import CephCommon
 import CephEncoding
 import ClusterRecovery
@@ -62,9 +61,11 @@ struct Compare: ParsableCommand {
                     item.int("monmap", entry.profile.monMap?.epoch ?? 0)
                     if let version = entry.differsAt { item.int("differs_at", version) }
                     if let (store, _) = entry.retiredBy { item.string("retired_by", store) }
-                    if let (own, best) = differences(of: entry, in: ranking) {
-                        item.strings("only_here", each: "item", own)
-                        item.strings("only_in_first", each: "item", best)
+                    if let first = ranking.contrasts.first(where: { $0.other.source === entry.source })?.first
+                    {
+                        let (own, best) = (StoreInventory(entry.source), StoreInventory(first.source))
+                        item.strings("only_here", each: "item", own.items(notIn: best))
+                        item.strings("only_in_first", each: "item", best.items(notIn: own))
                     }
                     item.array("faults") { faults in
                         for fault in entry.faults { faults.string("fault", fault) }
@@ -99,29 +100,9 @@ struct Compare: ParsableCommand {
                 "members: \(view.members)"
                     + (views.count > 1 ? "  according to \(view.stores.joined(separator: ", "))" : ""))
         }
-        for entry in ranking.entries {
-            guard let (own, best) = differences(of: entry, in: ranking), let first = ranking.entries.first
-            else { continue }
-            try output.line("only in \(first.source.name): \(shortList(best))")
-            try output.line("only in \(entry.source.name): \(shortList(own))")
+        for (first, other) in ranking.contrasts {
+            for line in StoreInventory.contrast(first.source, other.source) { try output.line(line) }
         }
         try output.line(ranking.advice)
-    }
-
-    /// What a store with a history of its own has, and the first store lacks, and the reverse.
-    private static func differences(of entry: StoreRanking.Entry, in ranking: StoreRanking) -> (
-        own: [String], best: [String]
-    )? {
-        guard entry.hasOwnHistory, ranking.clusters.count == 1, let first = ranking.entries.first else {
-            return nil
-        }
-        let (own, best) = (StoreInventory(entry), StoreInventory(first))
-        return (own.items(notIn: best), best.items(notIn: own))
-    }
-
-    private static func shortList(_ items: [String]) -> String {
-        guard !items.isEmpty else { return "nothing among the \(StoreInventory.scope)" }
-        let rest = items.count > 20 ? ", and \(items.count - 20) more that -f json lists" : ""
-        return Escape.line(items.prefix(20).joined(separator: ", ")) + rest
     }
 }

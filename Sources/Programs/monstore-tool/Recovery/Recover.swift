@@ -19,6 +19,8 @@ struct Recover: ParsableCommand {
 
             It shows what will be recovered and what is lost, and asks for confirmation. It then replaces the store, keeps \
             the old one, starts the monitor, and waits until it replies.
+
+            For an encrypted archive, pass --archive-key FILE.
             """)
 
     @Argument(help: "files of 'gather', backups, archives, keyrings or directories", completion: .directory)

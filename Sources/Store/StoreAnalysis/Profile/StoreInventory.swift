@@ -1,3 +1,4 @@
+import ByteText
 import CephCluster
 import CephCommon
 import CephEncoding
@@ -12,25 +13,42 @@ package struct StoreInventory {
     /// Each thing's description, and bytes that identify its state. The bytes may be secret.
     private var items: [String: ByteBuffer] = [:]
 
-    package init(_ entry: StoreRanking.Entry) {
-        let (source, map) = (entry.source, entry.profile.osdMap ?? OSDMap())
+    package init(_ source: StoreSource) {
+        let version = source.intactVersions(of: StorePrefix.mdsMap)?.upperBound ?? 0
+        self.init(
+            OSDMapSource.newestMap(in: source) ?? OSDMap(),
+            source.record(StoreKey(StorePrefix.mdsMap, "\(version)"), as: FSMap.self) ?? FSMap(),
+            RescuedAuth.newest(in: source)?.state ?? AuthFull(), configKeys: source.configKeys)
+    }
+
+    init(_ map: OSDMap, _ fsMap: FSMap, _ auth: AuthFull, configKeys: [(key: String, value: ByteBuffer)]) {
         for (id, name) in map.poolNames { items["pool \(name)"] = CephEncoder.encode(id) }
         for (osd, uuid) in zip(map.osdNumbers, map.osdUUIDs) where map.exists(osd) {
             items["osd.\(osd)"] = CephEncoder.encode(uuid)
         }
-        let version = source.version(.lastCommitted(StorePrefix.mdsMap)) ?? 0
-        for (id, system) in source.record(StoreKey(StorePrefix.mdsMap, "\(version)"), as: FSMap.self)?
-            .filesystems ?? [:]
-        {
+        for (id, system) in fsMap.filesystems {
             items["file system \(system.mdsMap.fsName)"] = CephEncoder.encode(id)
         }
-        for (name, auth) in RescuedAuth.newest(in: source)?.state.keys.secrets ?? [:] {
-            items["key \(name)"] = CephEncoder.encode(auth)
+        for (name, entity) in auth.keys.secrets { items["key \(name)"] = CephEncoder.encode(entity) }
+        for (key, value) in configKeys where !key.hasPrefix("config-history/") {
+            items[key.hasPrefix("config/") ? "option \(key.dropFirst(7))" : "config-key \(key)"] = value
         }
-        for key in source.keys(of: StorePrefix.configKeys) where !key.hasPrefix("config-history/") {
-            let name = key.hasPrefix("config/") ? "option \(key.dropFirst(7))" : "config-key \(key)"
-            items[name] = source.value(of: StoreKey(StorePrefix.configKeys, key))
-        }
+    }
+
+    /// A line for each of two stores, with what only that store has.
+    package static func contrast(_ first: StoreSource, _ second: StoreSource) -> [String] {
+        let (one, other) = (StoreInventory(first), StoreInventory(second))
+        return [
+            "only in \(first.name): \(shortList(one.items(notIn: other)))",
+            "only in \(second.name): \(shortList(other.items(notIn: one)))",
+        ]
+    }
+
+    /// The first of some items, on one line.
+    static func shortList(_ items: [String]) -> String {
+        guard !items.isEmpty else { return "nothing among the \(scope)" }
+        let rest = items.count > 20 ? ", and \(items.count - 20) more that 'compare -f json' lists" : ""
+        return Escape.line(items.prefix(20).joined(separator: ", ")) + rest
     }
 
     /// The things that `other` lacks, followed by those that it has in another state.
@@ -41,5 +59,13 @@ package struct StoreInventory {
         }
         return names.filter { other.items[$0] == nil }
             + names.filter { other.items[$0] != nil }.map { "another \($0)" }
+    }
+}
+
+extension StoreSource {
+    var configKeys: [(key: String, value: ByteBuffer)] {
+        keys(of: StorePrefix.configKeys).compactMap { key in
+            value(of: StoreKey(StorePrefix.configKeys, key)).map { (key, $0) }
+        }
     }
 }

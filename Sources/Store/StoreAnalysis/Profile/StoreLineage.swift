@@ -1,44 +1,196 @@
 import CephCluster
 import CephCommon
+import CephEncoding
+import CephPlacement
 import MonitorStore
+import NIOCore
 
-/// Tells an older state of a store from a history of its own.
-extension StoreRanking.Entry {
-    /// Whether this store may have run apart from one with more commits, whose Paxos log no longer reaches back to it: it has
-    /// members that the other never had in that epoch.
-    func mayHaveRunApart(from other: Self) -> Bool {
-        let last = StoreKey(StorePrefix.paxos, "\(profile.lastCommitted)")
-        guard !isUnusable, other.source.value(of: last) == nil, !hasUnusedMonMap else { return false }
-        let epoch = min(monMapVersion, other.monMapVersion)
-        guard let theirs = other.source.record(StoreKey(StorePrefix.monMap, "\(epoch)"), as: MonMap.self)
-        else { return false }
-        return Set(theirs.ranks) != Set(profile.monMap?.ranks ?? [])
+/// Decides whether one store is a later state of another. Every tool that chooses among stores relies on this type.
+///
+/// A recovery or an offline edit of the monmap starts a new history, in which the number of commits means nothing. A copy
+/// that runs apart from its cluster does so too, and only its records show that.
+package struct StoreLineage {
+    package enum Succession {
+        /// The Paxos log has the older store's last commit. The other cases only lack evidence to the contrary.
+        case proven
+        case sameHistory
+        /// A recovery or an edit lies between the two stores, and no record shows that the older one ran afterwards.
+        case laterHistory
     }
 
+    /// The services whose versions only grow, also in a recovery.
+    private static let services = [
+        StorePrefix.osdMap, StorePrefix.log, StorePrefix.auth, StorePrefix.mgr, StorePrefix.mdsMap,
+        StorePrefix.keyValues, StorePrefix.config,
+    ]
+
+    private let source: StoreSource
+    private let profile: StoreProfile
+    /// The readable versions of Paxos, the monmap and each service, in ascending order.
+    private let versions: [String: [UInt64]]
+    /// Whether members were removed by an edit, with which no monitor has run yet.
+    private let hasUnusedMonMap: Bool
+    /// The newest time that the monitors themselves have written.
+    private var lastActivity = UTime.zero
+
+    init(_ source: StoreSource, _ profile: StoreProfile) {
+        self.source = source
+        self.profile = profile
+        versions = Dictionary(
+            uniqueKeysWithValues: (Self.services + [StorePrefix.paxos, StorePrefix.monMap]).map {
+                ($0, source.versions(of: $0).reversed())
+            })
+        let metadata = source.record(
+            StoreKey(StorePrefix.monitorStore, "last_metadata"), as: MonitorMetadata.self)
+        hasUnusedMonMap = profile.monMap.flatMap { metadata?.isOlder(than: $0) } ?? false
+        lastActivity = ([osdMapTime(newest(StorePrefix.osdMap))].compactMap(\.self) + logTimes).max() ?? .zero
+    }
+
+    /// - Returns: nil unless this store has all commits of `other`, as far as their records show. A corrupt store and its
+    ///   predecessor may each continue the other.
+    func succession(after other: StoreLineage) -> Succession? {
+        guard firstDifference(from: other) == nil else { return nil }
+        if holdsLastCommit(of: other) { return .proven }
+        guard !other.holdsLastCommit(of: self) else { return nil }
+        guard hasVersions(of: other), hasPools(of: other), ranAfter(other) else { return nil }
+        guard sharesOrigin(with: other) else { return replacesMonMap(of: other) ? .laterHistory : nil }
+        let isBehind = profile.lastCommitted < other.profile.lastCommitted && !mayLack(StorePrefix.paxos)
+        return isBehind ? nil : .sameHistory
+    }
+
+    // MARK: The Paxos log
+
     /// The oldest version at which two Paxos logs differ. They differ only after a split brain.
-    func firstDifference(from other: Self) -> UInt64? {
+    func firstDifference(from other: StoreLineage) -> UInt64? {
         let last = min(profile.lastCommitted, other.profile.lastCommitted)
-        return source.versions(of: StorePrefix.paxos).filter { $0 <= last }.sorted().first { version in
-            let key = StoreKey(StorePrefix.paxos, "\(version)")
-            guard let theirs = other.source.value(of: key), let own = source.value(of: key) else {
+        return versions[StorePrefix.paxos]?.first { version in
+            guard version <= last, let theirs = other.commit(version), let own = commit(version) else {
                 return false
             }
             return own != theirs
         }
     }
 
-    /// Whether both stores have a monmap of the same epoch. A recovery skips epochs, and so shares none with its sources.
-    package func sharesMonMap(with other: Self) -> Bool {
-        !Set(source.versions(of: StorePrefix.monMap)).isDisjoint(
-            with: other.source.versions(of: StorePrefix.monMap))
+    private func holdsLastCommit(of other: StoreLineage) -> Bool {
+        let last = other.profile.lastCommitted
+        return last <= profile.lastCommitted && !other.mayLack(StorePrefix.paxos) && commit(last) != nil
+            && other.commit(last) != nil
     }
 
-    private var monMapVersion: UInt64 { source.version(.lastCommitted(StorePrefix.monMap)) ?? 0 }
+    /// A Paxos value. Recoveries and repairs write empty ones, which prove nothing.
+    private func commit(_ version: UInt64) -> ByteBuffer? {
+        source.value(of: StoreKey(StorePrefix.paxos, "\(version)")).flatMap { $0 == Self.noChange ? nil : $0 }
+    }
 
-    private var hasUnusedMonMap: Bool {
-        let metadata = source.record(
-            StoreKey(StorePrefix.monitorStore, "last_metadata"), as: MonitorMetadata.self)
-        return profile.monMap.flatMap { metadata?.isOlder(than: $0) } ?? false
+    private static let noChange = StoreTransaction().encoded()
+
+    // MARK: The services
+
+    private func newest(_ service: String) -> UInt64 {
+        service == StorePrefix.config
+            ? source.version(.lastCommitted(service)) ?? 0 : versions[service]?.last ?? 0
+    }
+
+    /// Whether the service's newest version may be lost.
+    private func mayLack(_ service: String) -> Bool {
+        profile.hasUnfinishedSync || newest(service) == 0 || source.mayHide(.lastCommitted(service))
+            || source.mayHide(StoreKey(service, "\(newest(service) &+ 1)"))
+            || source.isCorrupt && source.version(.lastCommitted(service)) ?? 0 > newest(service)
+    }
+
+    /// Whether no service is behind the other store's, or differs from it at the newest common version.
+    private func hasVersions(of other: StoreLineage) -> Bool {
+        Self.services.allSatisfy { service in
+            let (own, theirs) = (newest(service), other.newest(service))
+            return (own >= theirs || mayLack(service)) && !differs(from: other, service, min(own, theirs))
+        }
+    }
+
+    private func differs(from other: StoreLineage, _ service: String, _ version: UInt64) -> Bool {
+        // The maps that a recovery takes from OSDs may have another encoding.
+        if service == StorePrefix.osdMap {
+            return Set([osdMapTime(version), other.osdMapTime(version)].compactMap(\.self)).count > 1
+        }
+        let key = StoreKey(service, "\(version)")
+        return Set([source.value(of: key), other.source.value(of: key)].compactMap(\.self)).count > 1
+    }
+
+    /// Whether every pool of the other store is here, or may have been removed here.
+    private func hasPools(of other: StoreLineage) -> Bool {
+        guard let own = profile.osdMap, let theirs = other.profile.osdMap else { return true }
+        return own.fsid == theirs.fsid
+            && theirs.pools.allSatisfy { number, pool in
+                own.pools[number].map { $0.createTime == pool.createTime }
+                    ?? (number <= own.poolMax || mayLack(StorePrefix.osdMap))
+            }
+    }
+
+    // MARK: Times
+
+    private func osdMapTime(_ epoch: UInt64) -> UTime? {
+        source.record(StoreKey(StorePrefix.osdMap, "\(epoch)"), as: OSDMap.Incremental.self)?.modified
+    }
+
+    /// A monitor that rejoins commits its old lines late, so the last version need not have the newest line.
+    private var logTimes: [UTime] {
+        (versions[StorePrefix.log] ?? []).suffix(50)
+            .flatMap { source.record(StoreKey(StorePrefix.log, "\($0)"), as: LogVersion.self)?.entries ?? [] }
+            .filter { $0.rank.type == .mon }.map(\.stamp)
+    }
+
+    /// Whether the other store had stopped before this one did, and before this one got an osdmap that the other lacks.
+    private func ranAfter(_ other: StoreLineage) -> Bool {
+        guard lastActivity >= other.lastActivity || mayLack(StorePrefix.log) || mayLack(StorePrefix.osdMap)
+        else { return false }
+        let next = versions[StorePrefix.osdMap]?.first { $0 > other.newest(StorePrefix.osdMap) }
+        return next.flatMap(osdMapTime).map(other.ranWithoutMap(of:)) != true
+    }
+
+    private func ranWithoutMap(of time: UTime) -> Bool { time < lastActivity && !mayLack(StorePrefix.osdMap) }
+
+    /// Whether this store has the map that OSDs have.
+    func has(_ map: OSDMap) -> Bool { osdMapTime(UInt64(map.epoch)) == map.modified }
+
+    /// Whether this store's monitors ran without knowing a map that OSDs had by then.
+    func ranWithout(_ map: OSDMap) -> Bool {
+        let epoch = UInt64(map.epoch)
+        let isUnknown = osdMapTime(epoch).map { $0 != map.modified } ?? (epoch > newest(StorePrefix.osdMap))
+        return isUnknown && ranWithoutMap(of: map.modified)
+    }
+
+    // MARK: The monmap
+
+    /// Each recovery raises this epoch.
+    var firstMonMapEpoch: UInt64 { versions[StorePrefix.monMap]?.first ?? 0 }
+
+    /// The newest monmap with which a monitor has run.
+    private var monMapEpoch: UInt64 {
+        newest(StorePrefix.monMap) - (hasUnusedMonMap ? min(newest(StorePrefix.monMap), 1) : 0)
+    }
+
+    /// Monmaps are never trimmed, a recovery skips epochs, and only offline edits write `monmap/latest`.
+    private func sharesOrigin(with other: StoreLineage) -> Bool {
+        let firsts = [self, other].compactMap { $0.versions[StorePrefix.monMap]?.first }
+        guard firsts.count == 2 else { return true }
+        let common = min(monMapEpoch, other.monMapEpoch)
+        guard firsts.allSatisfy({ $0 <= common }), !differs(from: other, StorePrefix.monMap, common) else {
+            return false
+        }
+        let key = StoreKey(StorePrefix.monMap, "latest")
+        return source.value(of: key) == other.source.value(of: key)
+            || [self, other].contains { $0.hasUnusedMonMap || $0.source.mayHide(key) }
+    }
+
+    private func replacesMonMap(of other: StoreLineage) -> Bool {
+        let times = [self, other].map { $0.profile.monMap?.lastChanged ?? .zero }
+        return Self.isLater(monMap: (monMapEpoch, times[0]), than: (other.monMapEpoch, times[1]))
+    }
+
+    /// Whether one monmap has replaced another. A recovery that knows no earlier monmap may restart at a lower epoch.
+    package static func isLater<Time: Comparable>(
+        monMap: (epoch: UInt64, changed: Time), than other: (epoch: UInt64, changed: Time)
+    ) -> Bool {
+        monMap.epoch > other.epoch && monMap.changed >= other.changed
     }
 }
 

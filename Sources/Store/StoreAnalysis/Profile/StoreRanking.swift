@@ -1,5 +1,6 @@
 import ByteText
 import CephEncoding
+import CephPlacement
 import MonitorStore
 import NIOCore
 
@@ -8,13 +9,23 @@ package struct StoreRanking {
     package struct Entry {
         package let source: StoreSource
         package let profile: StoreProfile
+        let lineage: StoreLineage
+        /// The stores that this one continues, including itself.
+        fileprivate var predecessors: [ObjectIdentifier: StoreLineage.Succession] = [:]
         /// The oldest Paxos version at which this store differs from the best store, or nil if their common
         /// versions are equal.
-        package internal(set) var differsAt: UInt64?
-        /// The store of another history whose newer monmap lacks this store's monitor.
-        package internal(set) var retiredBy: (store: String, epoch: UInt32)?
-        /// Whether this store has, or may have, commits that the best store lacks.
-        package internal(set) var hasOwnHistory = false
+        package fileprivate(set) var differsAt: UInt64?
+        /// The rival whose newer monmap lacks this store's monitor.
+        package fileprivate(set) var retiredBy: (store: String, epoch: UInt32)?
+
+        package func succession(after other: Entry) -> StoreLineage.Succession? {
+            predecessors[ObjectIdentifier(other.source)]
+        }
+
+        /// Whether each of two stores has, or may have, commits that the other lacks.
+        package func isRival(of other: Entry) -> Bool {
+            succession(after: other) == nil && other.succession(after: self) == nil
+        }
 
         /// The reasons not to recover from this store, most serious first.
         package var faults: [String] {
@@ -39,19 +50,24 @@ package struct StoreRanking {
 
     /// - Parameter member: returns the monitor's name for a store's name.
     package init(_ sources: [StoreSource], member: (String) -> String) {
-        let all = sources.map { Entry(source: $0, profile: StoreProfile($0)) }
-        entries = all.map { entry in
-            var entry = entry
-            entry.retiredBy =
-                all.compactMap { Self.retirement(of: entry, member(entry.source.name), by: $0) }.first
-            return entry
-        }.sorted(by: Self.isBetter)
-        guard let best = entries.first else { return }
+        var all = sources.map { source in
+            let profile = StoreProfile(source)
+            return Entry(source: source, profile: profile, lineage: StoreLineage(source, profile))
+        }
+        for index in all.indices {
+            for other in all {
+                all[index].predecessors[ObjectIdentifier(other.source)] =
+                    other.source === all[index].source
+                    ? .proven : all[index].lineage.succession(after: other.lineage)
+            }
+        }
+        for (index, entry) in all.enumerated() {
+            let name = member(entry.source.name)
+            all[index].retiredBy = all.lazy.compactMap { Self.retirement(of: entry, name, by: $0) }.first
+        }
+        entries = all.sorted(by: Self.isBetter)
         for index in entries.indices.dropFirst() {
-            let entry = entries[index]
-            entries[index].differsAt = entry.firstDifference(from: best)
-            entries[index].hasOwnHistory =
-                entries[index].differsAt != nil || entry.mayHaveRunApart(from: best)
+            entries[index].differsAt = entries[index].lineage.firstDifference(from: entries[0].lineage)
         }
     }
 
@@ -60,22 +76,47 @@ package struct StoreRanking {
         store: String, epoch: UInt32
     )? {
         guard let old = entry.profile.monMap, let new = other.profile.monMap, !other.isUnusable,
-            old.fsid == new.fsid, old.epoch < new.epoch,
-            (old.contains(name) ? [name] : old.ranks).contains(where: { !new.contains($0) }),
-            entry.firstDifference(from: other) != nil
+            old.fsid == new.fsid, entry.isRival(of: other),
+            StoreLineage.isLater(
+                monMap: (UInt64(new.epoch), new.lastChanged), than: (UInt64(old.epoch), old.lastChanged)),
+            (old.contains(name) ? [name] : old.ranks).contains(where: { !new.contains($0) })
         else { return nil }
         return (other.source.name, new.epoch)
     }
 
+    /// Committed data must not be lost, so the newest store wins even if it needs repair. Among rivals, the order is no advice.
     private static func isBetter(_ left: Entry, _ right: Entry) -> Bool {
-        if left.isUnusable != right.isUnusable { return right.isUnusable }
-        if (left.retiredBy == nil) != (right.retiredBy == nil) { return left.retiredBy == nil }
-        // Committed data must not be lost, so the newest store wins even if it needs repair.
-        if left.profile.lastCommitted != right.profile.lastCommitted {
-            return left.profile.lastCommitted > right.profile.lastCommitted
+        func weight(_ entry: Entry) -> [UInt64] {
+            [
+                entry.isUnusable ? 0 : 1, entry.retiredBy == nil ? 1 : 0, UInt64(entry.predecessors.count),
+                entry.lineage.firstMonMapEpoch, entry.profile.lastCommitted, entry.source.isCorrupt ? 0 : 1,
+                entry.profile.uncommitted ?? 0,
+            ]
         }
-        if left.source.isCorrupt != right.source.isCorrupt { return right.source.isCorrupt }
-        return (left.profile.uncommitted ?? 0) > (right.profile.uncommitted ?? 0)
+        return weight(right).lexicographicallyPrecedes(weight(left))
+    }
+
+    /// Two stores between which the operator must choose; nil if all stores are states of one line of histories.
+    package var rivals: (Entry, Entry)? {
+        entries.lazy.compactMap { entry in entries.first(where: entry.isRival).map { (entry, $0) } }.first
+    }
+
+    /// The stores whose monitors ran without the OSDs, while those had followed a rival.
+    /// - Parameter map: the newest map that any OSD has.
+    package func bypassed(byOSDsWith map: OSDMap) -> [StoreSource] {
+        entries.filter { entry in
+            entry.lineage.ranWithout(map) && entries.contains { $0.isRival(of: entry) && $0.lineage.has(map) }
+        }.map(\.source)
+    }
+
+    /// The pairs of stores whose contents the operator should see: the best store with each that it is not proven
+    /// to continue, and any further rivals.
+    package var contrasts: [(first: Entry, other: Entry)] {
+        guard let best = entries.first, clusters.count == 1 else { return [] }
+        return entries.dropFirst().compactMap { entry in
+            let isApart = best.succession(after: entry) != .proven
+            return (isApart ? best : entries.first(where: entry.isRival)).map { ($0, entry) }
+        }
     }
 
     /// The distinct fsids of the stores.
@@ -106,7 +147,7 @@ package struct StoreRanking {
 
     /// More commits do not make a history the right one, so the operator must choose.
     private var adviceOnHistories: String {
-        let retired = entries.filter(\.hasOwnHistory).compactMap { entry in
+        let retired = entries.compactMap { entry in
             entry.retiredBy.map {
                 " Monmap e\($0.epoch) of \($0.store) has retired the monitor of \(entry.source.name), "
                     + "which must not start again unless that monmap was a mistake."
@@ -115,7 +156,7 @@ package struct StoreRanking {
         let finding =
             entries.contains { $0.differsAt != nil }
             ? "these stores have different histories, and the cluster can keep only one"
-            : "these stores have different monmaps and no Paxos versions in common, so they may have run apart"
+            : "none of these stores is proven to continue all others, so they may have run apart"
         return "\(finding): choose by what each has." + retired.joined()
     }
 
@@ -130,24 +171,32 @@ package struct StoreRanking {
         guard clusters.count < 2 else {
             return "these stores belong to different clusters; compare the stores of one cluster at a time"
         }
-        if entries.contains(where: \.hasOwnHistory) { return adviceOnHistories }
-        let reason: String
-        let others = entries.dropFirst().filter { !$0.isUnusable }
-        let equals = others.filter { $0.profile.lastCommitted == best.profile.lastCommitted }
-        if entries.count == 1 {
-            reason = "it is the only store"
-        } else if others.isEmpty {
-            reason = "the other stores are unusable"
-        } else if equals.isEmpty {
-            let next = others[0].profile.lastCommitted
-            reason =
-                "it has \(best.profile.lastCommitted > next ? best.profile.lastCommitted - next : 0) commits more than the next"
-        } else {
-            reason = "no other store is newer" + (best.source.isCorrupt ? "" : ", and it is intact")
-        }
+        guard rivals == nil else { return adviceOnHistories }
         let repairAdvice =
             best.source.isCorrupt
             ? " Repair it first: monstore-tool \(Escape.shellWord(best.source.name)) repair" : ""
-        return "start from \(best.source.name): \(reason).\(repairAdvice)"
+        let doubtful = entries.dropFirst().filter {
+            ($0.isUnusable || $0.source.isCorrupt) && $0.succession(after: best) != nil
+        }
+        guard !doubtful.isEmpty else {
+            return "start from \(best.source.name): \(reason(for: best)).\(repairAdvice)"
+        }
+        return "\(best.source.name) is the best store that can be started, but "
+            + "\(doubtful.map(\.source.name).joined(separator: ", ")) may have newer data: "
+            + "'monstore-tool recover' combines them.\(repairAdvice)"
+    }
+
+    private func reason(for best: Entry) -> String {
+        let others = entries.dropFirst().filter { !$0.isUnusable }
+        guard let next = others.first else {
+            return entries.count == 1 ? "it is the only store" : "the other stores are unusable"
+        }
+        if others.contains(where: { best.succession(after: $0) == .laterHistory }) {
+            return "it continues the others after a recovery or an edit of the monmap"
+        }
+        guard best.profile.lastCommitted > next.profile.lastCommitted else {
+            return "no other store is newer" + (best.source.isCorrupt ? "" : ", and it is intact")
+        }
+        return "it has \(best.profile.lastCommitted - next.profile.lastCommitted) commits more than the next"
     }
 }

@@ -45,7 +45,8 @@ extension Rescue {
         lostMaps + unseenMaps + missingPGs + divergedMaps + lockedDisks + corruptConfiguration
             + corruptServices
             + missingConfiguration
-            + filesystems.losses + missingKeys + differingKeys + staleParts + inconsistencies + missingRest
+            + filesystems.losses + missingKeys + differingKeys + passedOver + staleParts + unusedSources
+            + inconsistencies + missingRest
     }
 
     private var lostMaps: [RescueLoss] {

@@ -20,6 +20,10 @@ package struct Rescue {
         package var seen: [SeenMap] = []
         /// Stores of monitors and backups, however old or corrupt.
         package var old: [StoreSource] = []
+        /// The stores that ``chooseHistory(replaced:)`` has removed from ``old``.
+        var leftOut: [StoreSource] = []
+        /// The time of the recovery, which tells its monmap from that of another recovery.
+        package var now: UTime?
         package var keyrings: [KeyRing] = []
         /// The monitors of the new cluster: names, with addresses where they are new or change.
         package var members: [(name: String, address: String?)] = []
@@ -84,6 +88,7 @@ package struct Rescue {
         formerMonitors = known.ranks.filter { !new.contains($0) }
         monMap = new
         if monMapSource == nil { deduceSettings() }
+        monMap.lastChanged = max(monMap.lastChanged, inputs.now ?? .zero)
         lastHolders = findLastHolders()
     }
 
@@ -129,7 +134,7 @@ package struct Rescue {
 
     /// A Paxos version above any that an old monitor can have, so that a returning monitor syncs from this store.
     private var paxosVersion: UInt64 {
-        let seen = (inputs.old + inputs.maps).map { source in
+        let seen = (inputs.old + inputs.leftOut + inputs.maps).map { source in
             max(
                 source.version(.lastCommitted(StorePrefix.paxos)) ?? 0,
                 source.versions(of: StorePrefix.paxos).first ?? 0)
@@ -231,7 +236,8 @@ package struct Rescue {
         transaction.put(.featureSet, (features ?? .monitorInitial).encoded())
         var map = monMap
         // Running daemons may know later ones.
-        let next = (monMapSource?.intactVersions(of: StorePrefix.monMap)?.upperBound ?? 0) &+ 1000
+        let known = (inputs.old + inputs.leftOut).compactMap { $0.intactVersions(of: StorePrefix.monMap) }
+        let next = (known.map(\.upperBound).max() ?? 0) &+ 1000
         map.epoch = UInt32(clamping: next)
         transaction.put(StorePrefix.monMap, next, map.encoded(level: level))
         RescuedService.put(next...next, StorePrefix.monMap, in: &transaction)

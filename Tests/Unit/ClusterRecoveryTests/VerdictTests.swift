@@ -1,0 +1,141 @@
+import CephCommon
+import Foundation
+import Monitor
+import MonitorHarness
+import MonitorStore
+import TestSupport
+import Testing
+
+@testable import StoreAnalysis
+
+/// Each verdict about the leftovers of a cluster's life is true, or says that it does not know.
+@Suite struct VerdictTests {
+    @Test func `no verdict is wrong in random lives of a cluster`() throws {
+        for seed in Tier.seed..<Tier.seed + Tier.count(12, long: 500) {
+            var life = try ClusterLife(seed: seed)
+            let directory = try TemporaryDirectory()
+            defer { withExtendedLifetime(directory) {} }
+            var given = try life.leftovers.enumerated().map { try Given($1, named: "s\($0)") }
+            given.shuffle(using: &life.random)
+            given.removeLast(Int.random(in: 0..<given.count - 1, using: &life.random))
+            let label = "seed \(seed): \(life.story); given \(given.map(\.source.name))"
+            try Verdicts(given: given, label: label).check()
+            try given[0].loseSector(in: directory.path, using: &life.random)
+            try Verdicts(given: given, label: "\(label), the first with \(given[0].source.gaps)").check()
+        }
+    }
+}
+
+private struct Given {
+    let truth: Leftover
+    private(set) var source: StoreSource
+    private(set) var salvaged: SalvagedCopy?
+
+    init(_ truth: Leftover, named name: String) throws {
+        self.truth = truth
+        source = try StoreSource(name: name, truth.store)
+    }
+
+    mutating func loseSector(in directory: String, using random: inout some RandomNumberGenerator) throws {
+        let database = "\(directory)/store.db"
+        try PreparedStore.write(truth.store, to: database, .leveldb)
+        let table = try #require(
+            try FileManager.default.contentsOfDirectory(atPath: database).first { $0.hasSuffix(".ldb") })
+        let file = URL(filePath: "\(database)/\(table)")
+        var bytes = try Data(contentsOf: file)
+        let start = Int.random(in: 0...bytes.count / 512, using: &random) * 512
+        bytes.resetBytes(in: start..<min(start + 512, bytes.count))
+        try bytes.write(to: file)
+        let copy = try SalvagedCopy(of: database, at: "\(directory)/copy")
+        source = try StoreSource(name: source.name, copy.store, gaps: copy.gaps, mayBeOld: copy.mayBeOld)
+        salvaged = copy
+    }
+}
+
+private struct Verdicts {
+    let given: [Given]
+    let label: String
+
+    /// Whether the stores are intact states of one history, so that the tools must decide.
+    private var isDecidable: Bool {
+        given.allSatisfy { one in
+            !one.source.isCorrupt
+                && given.allSatisfy {
+                    $0.truth.history == one.truth.history
+                        && (one.truth.runs.isSubset(of: $0.truth.runs) || $0.truth.precedes(one.truth))
+                }
+        }
+    }
+
+    func check() throws {
+        try checkCompare()
+        try checkRecovery()
+        for one in given { try checkRepair(of: one) }
+    }
+
+    private func checkCompare() throws {
+        let ranking = StoreRanking(given.map(\.source)) { $0 }
+        guard let best = given.first(where: { ranking.advice.hasPrefix("start from \($0.source.name):") })
+        else {
+            #expect(!isDecidable, "\(label): \(ranking.advice)")
+            return
+        }
+        let shown = ranking.contrasts.map(\.other.source.name)
+        for other in given where !other.truth.runs.isSubset(of: best.truth.runs) {
+            // A corrupt store may have lost all that would show it to be newer.
+            guard !other.source.isCorrupt else { continue }
+            #expect(!best.truth.precedes(other.truth), "\(label): \(ranking.advice)")
+            #expect(shown.contains(other.source.name), "\(label): \(ranking.advice)")
+            #expect(best.truth.runs.max() ?? 0 > other.truth.runs.max() ?? 0, "\(label): \(ranking.advice)")
+        }
+    }
+
+    private func checkRecovery() throws {
+        var inputs = Rescue.Inputs()
+        inputs.old = given.map(\.source)
+        inputs.members = [("a", "10.1.1.1")]
+        do {
+            try inputs.chooseHistory()
+        } catch {
+            #expect(!isDecidable, "\(label): \(error)")
+            return
+        }
+        let rescue = try Rescue(inputs)
+        let store = MemoryStore()
+        try rescue.write { try store.apply($0) }
+        let result = try Self.items(of: StoreSource(name: "new", store))
+        let announced = rescue.losses.map(\.what).joined(separator: ", ") + ","
+        let removed = Set(given.flatMap(\.truth.removed))
+        for one in given {
+            for item in Self.items(of: one.source).subtracting(result).subtracting(removed) {
+                #expect(announced.contains("\(item),"), "\(label): \(item) of \(one.source.name) is dropped")
+            }
+        }
+        guard isDecidable else { return }
+        #expect(result == given.max { $0.truth.precedes($1.truth) }?.truth.items, "\(label)")
+    }
+
+    private func checkRepair(of one: Given) throws {
+        guard let salvaged = one.salvaged else { return }
+        let copy = MemoryStore()
+        var contents = WriteBatch()
+        try salvaged.store.forEach { prefix, key, value in
+            contents.put(Array(prefix) + [0] + key, .init(bytes: value))
+            return true
+        }
+        copy.write(contents, sync: false)
+        var repairer = StoreRepairer(
+            copy, start: { try Monitor.tryStart(on: $0) }, mayBeOld: salvaged.mayBeOld)
+        let report = try repairer.run(apply: { try copy.apply($0) }, log: { _ in })
+        guard RepairDoubts(salvaged.gaps).added(to: report).isClean else { return }
+        #expect(try Self.items(of: StoreSource(name: "copy", copy)) == one.truth.items, "\(label): clean")
+    }
+
+    /// The items that the life has created, whose names begin with `n`.
+    private static func items(of source: StoreSource) -> Set<String> {
+        let pools = OSDMapSource.newestMap(in: source)?.poolNames.values.map { "pool \($0)" } ?? []
+        let keys = RescuedAuth.newest(in: source)?.state.keys.secrets.keys.map { "key \($0)" } ?? []
+        let configKeys = source.keys(of: StorePrefix.configKeys).map { "config-key \($0)" }
+        return Set((pools + keys + configKeys).filter { $0.contains(/[ .]n\d+$/) })
+    }
+}
