@@ -17,12 +17,14 @@ package final class ArchiveKeys {
         case keyFile([UInt8])
         /// Text that an editor has saved with a byte order mark, which is not part of the passphrase.
         case markedText(passphrase: [UInt8], file: [UInt8])
+        /// Text of several lines, any of which may be the secret. Earlier versions took only the first.
+        case lines([UInt8], file: [UInt8])
         /// A certificate, a public key or a keyring, whose first line is no secret. Earlier versions took it as a passphrase.
         case publicText(passphrase: [UInt8], file: [UInt8])
 
         private static let byteOrderMark: [UInt8] = [0xef, 0xbb, 0xbf]
 
-        /// The contents of a file: a private key, a binary key, or text with a passphrase in its first line.
+        /// The contents of a file: a private key, a binary key, or text.
         package init(contents: [UInt8]) {
             let text = SavedText.decoded(contents)
             let isText =
@@ -36,6 +38,8 @@ package final class ArchiveKeys {
                 self = .publicText(passphrase: isText ? Self.firstLine(of: text) : contents, file: contents)
             } else if !isText {
                 self = .keyFile(contents)
+            } else if case let lines = Self.lines(of: text), lines != Self.firstLine(of: text) {
+                self = .lines(lines, file: contents)
             } else {
                 let line = Self.firstLine(of: text)
                 self = text == contents ? .passphrase(line) : .markedText(passphrase: line, file: contents)
@@ -44,14 +48,22 @@ package final class ArchiveKeys {
 
         /// The warning for an archive that this secret opens although it cannot be trusted.
         package func warning(forArchive path: String) -> String? {
-            guard case .publicText = self else { return nil }
+            if case .lines(let text, _) = self, !Secret.passphrase(text).opens(path), opens(path) {
+                return
+                    "warning: only the first line of the --archive-key file protects this archive. Unless that line is "
+                    + "the secret, start a new archive, and delete this one"
+            }
             // A recipient's certificate is easily passed instead of its private key, and that archive is sound.
-            let keys = ArchiveKeys(path, self)
-            guard (0..<keys.newest).contains(where: { keys.canOpen($0 + 1) }) else { return nil }
+            guard case .publicText = self, opens(path) else { return nil }
             return
                 "warning: the --archive-key file is a certificate, a public key or a keyring, so others may know this "
                 + "archive's passphrase, and it holds every key of the cluster. Start a new archive with a real passphrase, "
                 + "and delete this one"
+        }
+
+        private func opens(_ archive: String) -> Bool {
+            let keys = ArchiveKeys(archive, self)
+            return (0..<keys.newest).contains { keys.canOpen($0 + 1) }
         }
 
         private static func isPublic(_ text: [UInt8]) -> Bool {
@@ -75,6 +87,13 @@ package final class ArchiveKeys {
             Array(bytes.prefix { $0 != 0x0a && $0 != 0x0d })
         }
 
+        /// The text without the differences that editors make: the kind of line ends, and their number at the end.
+        private static func lines(of text: [UInt8]) -> [UInt8] {
+            var bytes = Array(text.replacing([0x0d, 0x0a], with: [0x0a]))
+            while bytes.last == 0x0a || bytes.last == 0x0d { bytes.removeLast() }
+            return bytes
+        }
+
         /// Also tries the passphrases with which existing archives may be encrypted: with a byte order mark, a whole
         /// UTF-16 file, or only the first line of a binary key.
         fileprivate func open(_ sealed: ByteBuffer) throws -> ByteBuffer {
@@ -83,6 +102,11 @@ package final class ArchiveKeys {
             case .privateKey(let text): return try SealedBytes.open(sealed, .privateKey(text))
             case .passphrase(let text): (current, earlier) = (text, [Self.byteOrderMark + text])
             case .keyFile(let file): (current, earlier) = (file, [Self.firstLine(of: file)])
+            case .lines(let text, let file):
+                let line = Self.firstLine(of: text)
+                (current, earlier) = (
+                    text, [line, Self.byteOrderMark + line, Self.firstLine(of: file), file]
+                )
             case .markedText(let text, let file), .publicText(let text, let file):
                 (current, earlier) = (text, [Self.firstLine(of: file), file, Self.byteOrderMark + text])
             }
@@ -102,8 +126,8 @@ package final class ArchiveKeys {
             case .passphrase([]), .markedText([], _):
                 throw StoreError(
                     .unsupported,
-                    "the passphrase is empty; put it in the first line of the --archive-key file")
-            case .passphrase(let bytes), .keyFile(let bytes), .markedText(let bytes, _):
+                    "the passphrase is empty; put it in the --archive-key file")
+            case .passphrase(let bytes), .keyFile(let bytes), .markedText(let bytes, _), .lines(let bytes, _):
                 return .passphrase(bytes)
             case .publicText:
                 throw StoreError(

@@ -38,6 +38,21 @@ import Testing
         #expect(secret.warning(forArchive: scratch.path) != nil)
     }
 
+    @Test(arguments: [false, true])
+    func `A file of several lines is used in full, and still opens an archive of its first line`(isOld: Bool)
+        throws
+    {
+        let secret = ArchiveKeys.Secret(contents: Array("{\n  \"key\": \"4f0c\"\n}\n".utf8))
+        let firstLine = ArchiveKeys.Secret(contents: Array("{\n".utf8))
+        var cluster = RecordedCluster(seed: 1)
+        _ = try cluster.commit()
+        try cluster.copy(to: ArchiveWriter(path: scratch.path, secret: isOld ? firstLine : secret))
+        let savedOnWindows = ArchiveKeys.Secret(contents: Array("{\r\n  \"key\": \"4f0c\"\r\n}".utf8))
+        #expect(ArchiveKeys(scratch.path, savedOnWindows).canOpen(1))
+        #expect(ArchiveKeys(scratch.path, firstLine).canOpen(1) == isOld)
+        #expect((secret.warning(forArchive: scratch.path) != nil) == isOld)
+    }
+
     @Test(arguments: [nil, "[horse]\n"])
     func `A certificate causes no warning about an archive that it does not open`(passphrase: String?) throws
     {
