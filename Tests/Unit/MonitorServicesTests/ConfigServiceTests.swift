@@ -16,6 +16,14 @@ import Testing
         #expect(environment.failure == nil)
     }
 
+    @Test func `A file without a final newline is assimilated`() throws {
+        let (monitor, _) = try RecordedAnswers.newMonitor()
+        let file = ByteBuffer(string: "[osd]\nosd_max_backfills = 7")
+        #expect(try monitor.ask("config assimilate-conf", input: file).code == 0)
+        let reply = try monitor.ask("config get", ["who": "osd", "key": "osd_max_backfills"])
+        #expect(reply.output.cephText == "7\n")
+    }
+
     private func subscriber(_ monitor: StubMonitor, _ name: String, to what: String) throws -> Session {
         let name = try #require(AuthEntityName(name))
         let session = Session(connection: ConnectionID(7), name: EntityName(name.type, 0), authName: name)

@@ -122,7 +122,9 @@ extension ConfigService {
         try service.waitForDueProposal()
         let file: ConfigFile
         do throws(ConfigFileError) {
-            file = try ConfigFile(bytes: call.input.readableBytesView)
+            // Unlike Ceph, this accepts a last line without a newline.
+            let text = call.input.readableBytesView
+            file = try ConfigFile(bytes: Array(text) + (text.last ?? 0x0a == 0x0a ? [] : [0x0a]))
         } catch {
             throw CommandError(.invalid, error.description)
         }
