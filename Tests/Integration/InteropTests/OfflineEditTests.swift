@@ -34,6 +34,26 @@ struct OfflineEditTests {
         #expect(try hasLiveMonMap(backup))
     }
 
+    @Test func `a backup that the cluster does not continue is never rotated away`() throws {
+        let (root, store) = (provider.cluster.directory.path, provider.cluster.dataDirectory())
+        try provider.monctl("backup", "--to", "\(root)/older")
+        try provider.monctl("config-key", "set", "disk", "key")
+        try provider.monctl("backup", "--to", "\(root)/backup")
+        provider.cluster.stop()
+        try FileManager.default.moveItem(atPath: store, toPath: "\(root)/lost")
+        let rescue = try Program.run(
+            tool, [store, "rescue", "--old", "\(root)/older", "--keyrings", "\(root)/lost/keyring"])
+        try #require(rescue.status == 0, "\(rescue.errorText)")
+        try provider.cluster.start()
+        try provider.cluster.waitForQuorum()
+        try provider.monctl("backup", "--to", "\(root)/backup")
+        try editMonMap()
+        try provider.monctl("backup", "--to", "\(root)/backup")
+        #expect(
+            try Program.run(tool, ["\(root)/backup.earlier-1", "exists", "mon_config_key", "disk"]).status
+                == 0)
+    }
+
     @Test(arguments: [false, true]) func `an archive gets the edit`(isRestarted: Bool) throws {
         let archive = "\(provider.cluster.directory.path)/archive"
         var follower = try provider.start("follow", writing: archive)

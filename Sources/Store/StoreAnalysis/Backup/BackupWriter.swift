@@ -66,15 +66,24 @@ package final class BackupWriter {
         try translated { try file.sync() }
         guard let temporary else { return }
         if BackupFile.isFile(path) {
-            // One generation is kept. A file with bytes that are not understood is never rotated away.
-            let isIntact = (try? BackupStore(path: path)).map { $0.warning == nil } ?? false
-            let old = isIntact ? "\(path).previous" : StoreExchange.freeName("\(path).corrupt")
-            if isIntact { try? FileSystem.remove(old) }
+            let old = nameForOldBackup(replacedBy: temporary)
+            try? FileSystem.remove(old)
             try translated { try FileSystem.hardLink(path, as: old) }
             kept = old
         }
         try translated { try FileSystem.rename(temporary, to: path) }
         isUnfinished = false
         try translated { try FileSystem.syncDirectory(FileSystem.parent(of: path)) }
+    }
+
+    /// One generation is kept. A file that may have more than its successor is never rotated away.
+    private func nameForOldBackup(replacedBy new: String) -> String {
+        guard let old = try? BackupStore(path: path), old.warning == nil else {
+            return StoreExchange.freeName("\(path).corrupt")
+        }
+        let isContinued =
+            (try? StoreLineage.isOneHistory(
+                StoreSource(name: new, BackupStore(path: new)), after: StoreSource(name: path, old))) ?? false
+        return isContinued ? "\(path).previous" : StoreExchange.freeName("\(path).earlier")
     }
 }

@@ -58,6 +58,12 @@ package struct StoreLineage {
         return isBehind ? nil : .sameHistory
     }
 
+    /// Whether one store continues another, without a recovery or an edit in between.
+    static func isOneHistory(_ newer: StoreSource, after older: StoreSource) -> Bool {
+        let lineages = [newer, older].map { StoreLineage($0, StoreProfile($0)) }
+        return [.proven, .sameHistory].contains(lineages[0].succession(after: lineages[1]))
+    }
+
     // MARK: The Paxos log
 
     /// The oldest version at which two Paxos logs differ. They differ only after a split brain.
@@ -73,8 +79,20 @@ package struct StoreLineage {
 
     private func holdsLastCommit(of other: StoreLineage) -> Bool {
         let last = other.profile.lastCommitted
-        return last <= profile.lastCommitted && !other.mayLack(StorePrefix.paxos) && commit(last) != nil
-            && other.commit(last) != nil
+        guard last <= profile.lastCommitted, !other.mayLack(StorePrefix.paxos), commit(last) != nil,
+            other.commit(last) != nil
+        else { return false }
+        // Two histories may trim the same versions in the same commit, so the logs must share more than a trim.
+        return (versions[StorePrefix.paxos] ?? []).contains { version in
+            version <= last && other.commit(version) != nil && addsVersion(version)
+        }
+    }
+
+    private func addsVersion(_ commit: UInt64) -> Bool {
+        let transaction = source.record(StoreKey(StorePrefix.paxos, "\(commit)"), as: StoreTransaction.self)
+        return transaction?.operations.contains { operation in
+            if case .put(let key, _) = operation { versionNumber(key.key) != nil } else { false }
+        } ?? false
     }
 
     /// A Paxos value. Recoveries and repairs write empty ones, which prove nothing.
