@@ -92,6 +92,8 @@ package final class Recovery {
     package func collect(from paths: [String], hosts: [String]) throws {
         found.dropUnreadableArchives(context)
         for path in paths { found.add(try search(path)) }
+        // A data directory outside the standard locations has not been found.
+        if target.hasStore { found.add(HostSearch(given: target.path)) }
         try requireStoppedDaemons()
         try search(hosts: hosts)
     }
@@ -137,7 +139,7 @@ package final class Recovery {
         guard let store = try? SnapshotStore(path: MonitorDirectory(path: target.path).database),
             case let profile = StoreProfile(store), let map = profile.monMap, map.count > 1,
             let name = Deployment.member(ofDirectory: target.path, in: map),
-            (try? StoreChecker.check(store))?.count(.error) == 0, !profile.hasUnfinishedSync
+            (try? StoreChecker.check(store))?.isComplete == true, !profile.hasUnfinishedSync
         else { return }
         if case .old = StoreAge(of: profile.osdMap, root: settings.root, report: { context.report($0) }) {
             return

@@ -45,6 +45,11 @@ package struct CheckReport: Sendable {
         findings.count { $0.severity == severity }
     }
 
+    /// Whether the store has no errors, and has lost nothing in a repair.
+    package var isComplete: Bool {
+        count(.error) == 0 && !findings.contains { $0.location == RepairDoubts.key.description }
+    }
+
     /// Whether the report has no errors and no warnings.
     package var isClean: Bool { count(.error) == 0 && count(.warning) == 0 && dropped == 0 }
 

@@ -1,43 +1,48 @@
-import ByteText
+import CephCommon
 import CephEncoding
 import MonitorStore
-import SystemSupport
+import NIOCore
 
-/// What a repaired copy may lack although its contents are consistent. A file in the copy keeps this for later checks.
-package struct RepairDoubts {
-    private let sentences: [String]
+/// The ranges of keys in which a repaired store may have lost something, although its contents are consistent.
+///
+/// The record is a key of the store, so it follows every copy and conversion. Monitors neither read nor replicate it.
+package enum RepairDoubts {
+    static let key = StoreKey(StorePrefix.monitor, "repair_gaps")
 
-    /// - Parameter gaps: the parts of the original that could not be read.
-    package init(_ gaps: [StoreSource.Gap]) {
-        var seen: Set<String> = []
-        sentences = gaps.compactMap(\.doubt).map(Escape.line).filter { seen.insert($0).inserted }
+    /// Adds the unreadable parts of the original to the record of its copy, unless a check would notice their loss.
+    package static func record(_ gaps: [StoreSource.Gap], in copy: some KeyValueStore) throws {
+        let doubtful = gaps.filter { $0.doubt != nil }
+        guard !doubtful.isEmpty else { return }
+        let bounds = try (recorded(in: copy) + doubtful).flatMap { [$0.after, $0.before] }
+        var transaction = StoreTransaction()
+        transaction.put(key, CephEncoder.encode(bounds.map { ByteBuffer(bytes: $0?.combined ?? []) }))
+        try copy.apply(transaction)
     }
 
-    package init(of directory: MonitorDirectory) {
-        let text = FileSystem.contents(ofRegularFile: Self.file(in: directory)).map { String(cephBytes: $0) }
-        sentences = text?.split(separator: "\n").map(String.init) ?? []
+    /// A record that cannot be decoded stands for a gap without bounds.
+    static func recorded(in store: any KeyValueReader) throws -> [StoreSource.Gap] {
+        guard let value = try store.value(of: key) else { return [] }
+        let stored = (try? CephDecoder.decode([ByteBuffer].self, from: value)) ?? [ByteBuffer()]
+        let bounds = stored.map { bytes in
+            bytes.readableBytes == 0 ? nil : bytes.withUnsafeReadableBytes { StoreKey(combined: $0) }
+        }
+        return stride(from: 0, to: bounds.count, by: 2).map {
+            StoreSource.Gap(
+                reason: "lost before a repair", after: bounds[$0],
+                before: bounds.dropFirst($0 + 1).first ?? nil)
+        }
     }
+}
 
-    private static let fileName = "repair_gaps"
-
-    private static func file(in directory: MonitorDirectory) -> String {
-        "\(directory.path ?? directory.database)/\(fileName)"
-    }
-
-    package func write(to copy: MonitorDirectory) throws {
-        guard !sentences.isEmpty else { return }
-        try StoreAccess(ofDatabase: copy.database)
-            .replace(Self.file(in: copy), with: (sentences.joined(separator: "\n") + "\n").cephBytes)
-    }
-
-    /// Adds a warning for each doubt, so that the copy is not called clean.
-    package func added(to report: CheckReport) -> CheckReport {
+extension StoreChecker {
+    mutating func checkRepairDoubts() throws {
         let advice =
-            "compare with another monitor or a backup, or let `monstore-tool recover` combine them; "
-            + "remove the file \(Self.fileName) to accept the loss"
-        let warnings = sentences.map { Finding(.warning, Self.fileName, $0, fix: .advice(advice)) }
-        return CheckReport(
-            findings: report.findings + warnings, dropped: report.dropped, keys: report.keys,
-            values: report.values, services: report.services)
+            "let `monstore-tool recover` combine this store with another monitor's or a backup; "
+            + "or accept the loss with `monstore-tool PATH rm monitor repair_gaps`"
+        var seen: Set<String> = []
+        for doubt in try RepairDoubts.recorded(in: reader).compactMap(\.doubt)
+        where seen.insert(doubt).inserted {
+            list.add(.warning, RepairDoubts.key, doubt, fix: .advice(advice))
+        }
     }
 }

@@ -64,6 +64,7 @@ package struct StoreChecker {
             try scanValues()
             let replay = try checkPaxos()
             try checkMonitor()
+            try checkRepairDoubts()
             try checkRequiredServices(release)
             for service in scan.services { try checkService(service, replay) }
             try checkOSDMaps()

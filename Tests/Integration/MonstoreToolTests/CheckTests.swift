@@ -94,7 +94,9 @@ import Testing
         #expect(repair.text.contains("corrupt: store.db/000009.log: at byte "), "\(repair.text)")
         #expect(repair.text.contains("to use the copy"))
         let changed = Set(try keys(of: store + ".repaired").split(separator: "\n")).subtracting(whole)
-        #expect(changed.allSatisfy { $0.hasPrefix("paxos\t") }, "\(changed)")
+        #expect(
+            changed.allSatisfy { $0.hasPrefix("paxos\t") || $0.hasPrefix("monitor\trepair_gaps") },
+            "\(changed)")
     }
 
     @Test func `Everything outside a corrupt block is salvaged`() throws {

@@ -21,7 +21,11 @@ import Testing
             let label = "seed \(seed): \(life.story); given \(given.map(\.source.name))"
             try Verdicts(given: given, label: label).check()
             try given[0].loseSector(in: directory.path, using: &life.random)
-            try Verdicts(given: given, label: "\(label), the first with \(given[0].source.gaps)").check()
+            let loss = "\(label), the first with \(given[0].source.gaps)"
+            try Verdicts(given: given, label: loss).check()
+            let isClean = try given[0].repair()
+            #expect(!isClean || Verdicts.items(of: given[0].source) == given[0].truth.items, "\(loss): clean")
+            try Verdicts(given: given, label: "\(loss), repaired").check()
         }
     }
 }
@@ -29,7 +33,8 @@ import Testing
 private struct Given {
     let truth: Leftover
     private(set) var source: StoreSource
-    private(set) var salvaged: SalvagedCopy?
+    private var salvaged: SalvagedCopy?
+    private(set) var isIntact = true
 
     init(_ truth: Leftover, named name: String) throws {
         self.truth = truth
@@ -49,6 +54,25 @@ private struct Given {
         let copy = try SalvagedCopy(of: database, at: "\(directory)/copy")
         source = try StoreSource(name: source.name, copy.store, gaps: copy.gaps, mayBeOld: copy.mayBeOld)
         salvaged = copy
+        isIntact = false
+    }
+
+    /// - Returns: whether the repaired store is called clean.
+    mutating func repair() throws -> Bool {
+        let salvaged = try #require(salvaged)
+        let copy = MemoryStore()
+        var contents = WriteBatch()
+        try salvaged.store.forEach { prefix, key, value in
+            contents.put(Array(prefix) + [0] + key, .init(bytes: value))
+            return true
+        }
+        copy.write(contents, sync: false)
+        try RepairDoubts.record(salvaged.gaps, in: copy)
+        var repairer = StoreRepairer(
+            copy, start: { try Monitor.tryStart(on: $0) }, mayBeOld: salvaged.mayBeOld)
+        let report = try repairer.run(apply: { try copy.apply($0) }, log: { _ in })
+        source = try StoreSource(name: source.name, copy)
+        return report.isClean
     }
 }
 
@@ -59,7 +83,7 @@ private struct Verdicts {
     /// Whether the stores are intact states of one history, so that the tools must decide.
     private var isDecidable: Bool {
         given.allSatisfy { one in
-            !one.source.isCorrupt
+            one.isIntact
                 && given.allSatisfy {
                     $0.truth.history == one.truth.history
                         && (one.truth.runs.isSubset(of: $0.truth.runs) || $0.truth.precedes(one.truth))
@@ -70,7 +94,6 @@ private struct Verdicts {
     func check() throws {
         try checkCompare()
         try checkRecovery()
-        for one in given { try checkRepair(of: one) }
     }
 
     private func checkCompare() throws {
@@ -80,10 +103,13 @@ private struct Verdicts {
             #expect(!isDecidable, "\(label): \(ranking.advice)")
             return
         }
+        if !best.source.isCorrupt {
+            #expect(Self.items(of: best.source) == best.truth.items, "\(label): \(ranking.advice)")
+        }
         let shown = ranking.contrasts.map(\.other.source.name)
         for other in given where !other.truth.runs.isSubset(of: best.truth.runs) {
             // A corrupt store may have lost all that would show it to be newer.
-            guard !other.source.isCorrupt else { continue }
+            guard other.isIntact else { continue }
             #expect(!best.truth.precedes(other.truth), "\(label): \(ranking.advice)")
             #expect(shown.contains(other.source.name), "\(label): \(ranking.advice)")
             #expect(best.truth.runs.max() ?? 0 > other.truth.runs.max() ?? 0, "\(label): \(ranking.advice)")
@@ -115,24 +141,8 @@ private struct Verdicts {
         #expect(result == given.max { $0.truth.precedes($1.truth) }?.truth.items, "\(label)")
     }
 
-    private func checkRepair(of one: Given) throws {
-        guard let salvaged = one.salvaged else { return }
-        let copy = MemoryStore()
-        var contents = WriteBatch()
-        try salvaged.store.forEach { prefix, key, value in
-            contents.put(Array(prefix) + [0] + key, .init(bytes: value))
-            return true
-        }
-        copy.write(contents, sync: false)
-        var repairer = StoreRepairer(
-            copy, start: { try Monitor.tryStart(on: $0) }, mayBeOld: salvaged.mayBeOld)
-        let report = try repairer.run(apply: { try copy.apply($0) }, log: { _ in })
-        guard RepairDoubts(salvaged.gaps).added(to: report).isClean else { return }
-        #expect(try Self.items(of: StoreSource(name: "copy", copy)) == one.truth.items, "\(label): clean")
-    }
-
     /// The items that the life has created, whose names begin with `n`.
-    private static func items(of source: StoreSource) -> Set<String> {
+    static func items(of source: StoreSource) -> Set<String> {
         let pools = OSDMapSource.newestMap(in: source)?.poolNames.values.map { "pool \($0)" } ?? []
         let keys = RescuedAuth.newest(in: source)?.state.keys.secrets.keys.map { "key \($0)" } ?? []
         let configKeys = source.keys(of: StorePrefix.configKeys).map { "config-key \($0)" }

@@ -63,6 +63,7 @@ package struct RecoverySources {
         do {
             try inputs.chooseHistory(replaced: replacedSources)
         } catch let rivals as RivalStores {
+            rivals.differences.forEach(context.report)
             throw RecoveryError(.refused, rivals.description)
         }
     }

@@ -15,6 +15,8 @@ package struct RecoveryTarget {
         directory = try? MonitorDirectory(path: self.path)
     }
 
+    var hasStore: Bool { directory.map { !DatabaseDirectory.isUnfinished($0.database) } ?? false }
+
     /// The stores that earlier recoveries replaced. They may have data that the current store lacks.
     var earlierStores: [String] { directory.map { StoreExchange.kept(of: $0, reason: "recovery") } ?? [] }
 

@@ -63,11 +63,10 @@ extension CheckReport {
     /// Checks the store in a data directory, even if its database cannot be opened.
     init(of directory: MonitorDirectory) throws {
         do {
-            let report = try StoreChecker.check(
+            self = try StoreChecker.check(
                 ProgressReader.wrapping(SnapshotStore(path: directory.database), work: "check"),
                 files: StoreChecker.SmallFiles(directory),
                 start: { try Monitor.tryStart(on: $0) })
-            self = RepairDoubts(of: directory).added(to: report)
         } catch let error as StoreError where directory.canBeSalvaged(after: error) {
             self = CheckReport(unreadable: error)
         }

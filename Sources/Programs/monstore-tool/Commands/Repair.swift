@@ -121,6 +121,7 @@ struct Repair: ParsableCommand, StoreWritingCommand {
                 try repair.apply(in: target)
             }
         }
+        try RepairDoubts.record(salvaged?.gaps ?? [], in: database)
         var repairer = StoreRepairer(
             database, files: StoreChecker.SmallFiles(copy), start: { try Monitor.tryStart(on: $0) },
             mayBeOld: { salvaged?.mayBeOld($0) ?? false })
@@ -130,9 +131,7 @@ struct Repair: ParsableCommand, StoreWritingCommand {
                 try output.line(line)
                 try output.flush()
             })
-        let doubts = RepairDoubts(salvaged?.gaps ?? [])
-        try doubts.write(to: copy)
-        return (doubts.added(to: report), try repairer.lost(of: salvaged?.lostKeys ?? [], after: report))
+        return (report, try repairer.lost(of: salvaged?.lostKeys ?? [], after: report))
     }
 
     private func writeNextSteps(
@@ -156,6 +155,11 @@ struct Repair: ParsableCommand, StoreWritingCommand {
                 "warning: if this copy runs as the only monitor, OSDs with newer osdmaps will "
                     + "DELETE the pools that it lacks. `monstore-tool recover` imports the OSDs' newer "
                     + "maps")
+        }
+        if !report.isClean {
+            try output.line(
+                "next: the copy is not clean. Prefer `monstore-tool recover`, which adds what other stores, "
+                    + "backups and keyrings have")
         }
         let command = "monstore-tool \(Escape.shellWord(path)) repair --use \(Escape.shellWord(target))"
         try output.line("to use the copy, keep the monitor stopped and run: \(command)")

@@ -34,7 +34,10 @@ package struct StoreRanking {
             if profile.monMap == nil { faults.append("no readable monmap") }
             if profile.osdMap == nil { faults.append("no readable OSD map") }
             if profile.lastCommitted == 0 { faults.append("no Paxos log") }
-            if source.isCorrupt { faults.append("\(source.gaps.count) corrupt parts") }
+            if source.isCorrupt {
+                faults.append(
+                    "\(source.gaps.count) \(source.needsRepair ? "corrupt parts" : "parts lost in a repair")")
+            }
             return faults
         }
 
@@ -114,7 +117,7 @@ package struct StoreRanking {
     package var contrasts: [(first: Entry, other: Entry)] {
         guard let best = entries.first, clusters.count == 1 else { return [] }
         return entries.dropFirst().compactMap { entry in
-            let isApart = best.succession(after: entry) != .proven
+            let isApart = best.succession(after: entry) != .proven || best.source.isCorrupt
             return (isApart ? best : entries.first(where: entry.isRival)).map { ($0, entry) }
         }
     }
@@ -172,9 +175,12 @@ package struct StoreRanking {
             return "these stores belong to different clusters; compare the stores of one cluster at a time"
         }
         guard rivals == nil else { return adviceOnHistories }
-        let repairAdvice =
-            best.source.isCorrupt
+        var repairAdvice =
+            best.source.needsRepair
             ? " Repair it first: monstore-tool \(Escape.shellWord(best.source.name)) repair" : ""
+        if best.source.isCorrupt, entries.count > 1 {
+            repairAdvice += " (It may lack keys that 'monstore-tool recover' can take from the other stores.)"
+        }
         let doubtful = entries.dropFirst().filter {
             ($0.isUnusable || $0.source.isCorrupt) && $0.succession(after: best) != nil
         }

@@ -4,15 +4,15 @@ import MonitorStore
 /// Two stores that a recovery cannot combine.
 package struct RivalStores: Error, CustomStringConvertible {
     package let description: String
+    /// What only each of them has.
+    package let differences: [String]
 
     fileprivate init(_ first: StoreSource, _ second: StoreSource) {
-        let lines =
-            ["cannot use both \(first.name) and \(second.name): each may have commits that the other lacks"]
-            + StoreInventory.contrast(first, second)
-            + [
-                "Choose one: leave the other out, or move it to a directory that recover does not search, such as /srv"
-            ]
-        description = lines.joined(separator: "\n")
+        differences = StoreInventory.contrast(first, second)
+        description =
+            "cannot use both \(first.name) and \(second.name): each may have commits that the other lacks. Choose "
+            + "one, and leave the other out, or move it (of a data directory, only store.db) to a directory that "
+            + "recover does not search, such as /srv"
     }
 }
 

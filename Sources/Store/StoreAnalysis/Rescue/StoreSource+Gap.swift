@@ -47,10 +47,10 @@ extension StoreSource.Gap {
     }
 
     /// What a salvaged copy may lack although it passes a check; nil if a check would notice the loss.
-    package var doubt: String? {
+    var doubt: String? {
         guard !hidesOnlyVersions else { return nil }
         guard after != nil || before != nil else {
-            return "any key may be missing or outdated" + (keys.isEmpty ? "" : ", such as \(location)")
+            return "any key may be missing or outdated"
         }
         let prefixes = StoreScan.versionedPrefixes.union(StoreScan.otherPrefixes).sorted().filter {
             $0 == after?.prefix || mayHide(StoreKey($0, ""))

@@ -7,7 +7,10 @@ import NIOCore
 package final class StoreSource {
     /// The store's path, as shown in reports.
     package let name: String
+    /// The parts that are unreadable, or that were when the store was repaired.
     package let gaps: [Gap]
+    /// Whether files are corrupt now.
+    let needsRepair: Bool
     private let reader: any KeyValueReader
     /// The unreadable parts, in database order.
     private var keysByPrefix: [String: [String]] = [:]
@@ -24,7 +27,9 @@ package final class StoreSource {
         name: String, _ reader: any KeyValueReader, gaps: [Gap] = [],
         mayBeOld: @escaping (StoreKey) -> Bool = { _ in false }
     ) throws {
-        (self.name, self.reader, self.gaps, self.mayBeOld) = (name, reader, gaps, mayBeOld)
+        (self.name, self.reader, self.mayBeOld) = (name, reader, mayBeOld)
+        self.gaps = try gaps + RepairDoubts.recorded(in: reader)
+        needsRepair = !gaps.isEmpty
         try reader.forEach { prefix, key, _ in
             keysByPrefix[String(cephBytes: prefix), default: []].append(String(cephBytes: key))
             return true
