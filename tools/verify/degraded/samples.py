@@ -56,12 +56,12 @@ class Series:
     def growth(self, quantity: str) -> float:
         return self.floor(quantity, 4) - self.floor(quantity, 2)
 
-    def problems(self) -> list[str]:
+    def problems(self, cache_bytes: int) -> list[str]:
         """For the samples of a process."""
         found = [
             f"{quantity} grew from {self.floor(quantity, 2):.0f} to {self.floor(quantity, 4):.0f}"
             for quantity, allowed in ALLOWED_GROWTH.items()
-            if self.growth(quantity) > allowed
+            if self.growth(quantity) > allowed + (cache_bytes if quantity == "heap" else 0)
         ]
         excess = max(sample["resident"] - sample["heap"] for _, sample in self.samples)
         if excess > ALLOCATOR_BOUND:

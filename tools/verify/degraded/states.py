@@ -23,6 +23,8 @@ class State:
     seconds_per_event = 60.0
     # The equivalent time between the two quarters, below which a known leak would go unnoticed.
     least_seconds = 0
+    # The size of a cache that fills too slowly to be full after the first quarter.
+    cache_bytes = 0
 
     def __init__(self, cluster: HostedCluster) -> None:
         self.cluster = cluster
@@ -214,6 +216,9 @@ class UncleanPGs(WithOSDs):
     clients = ("snapshots",)
     seconds_per_event = 300
     pool_size = 3
+    # No map is trimmed, so the cache of incrementals fills. This target gives it the smallest size.
+    options = FAST_COMMITS + f"mon_memory_target = {128 << 20}\n"
+    cache_bytes = 2 << 20
 
     def prepare(self) -> None:
         super().prepare()
