@@ -355,10 +355,9 @@ let package = Package(
         .testTarget(
             name: "ClusterRecoveryTests",
             dependencies: [
-                "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephPlacement",
-                "ClusterRecovery",
-                "Consensus", "Monitor", "MonitorHarness", "MonitorStore", "SeededRandom", "StoreAnalysis",
-                "TestClusters", "TestSupport",
+                "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages", "CephPlacement",
+                "ClusterRecovery", "Consensus", "Monitor", "MonitorHarness", "MonitorServices",
+                "MonitorStore", "SeededRandom", "StoreAnalysis", "TestClusters", "TestSupport",
             ],
             path: "Tests/Unit/ClusterRecoveryTests"),
         .testTarget(

@@ -2,9 +2,11 @@ import CephCluster
 import CephCommands
 import CephCommon
 import CephEncoding
+import CephMessages
 import Consensus
 import Monitor
 import MonitorHarness
+import MonitorServices
 import MonitorStore
 import SeededRandom
 import StoreAnalysis
@@ -122,10 +124,32 @@ struct ClusterLife {
         defer { monitor.shutDown() }
         let count = [1, 2, 4, 9].randomElement(using: &random) ?? 1
         for _ in 0..<count { try change(monitor) }
+        if Bool.random(using: &random) { try idle(monitor, environment) }
         try environment.advance(by: .seconds(6))
         now = environment.now
         live.runs.insert(nextNumber())
         story.append("run \(count)")
+    }
+
+    /// In a quiet cluster only the manager logs, until the monitors' own lines are trimmed.
+    private mutating func idle(_ monitor: Monitor, _ environment: SteppedEnvironment) throws {
+        let session = Session(
+            connection: ConnectionID(9), name: EntityName(.mgr, 9), authName: AuthEntityName(.mgr, "x"))
+        session.caps = .allowAll
+        session.isAuthenticated = true
+        monitor.sessionOpened(session)
+        for _ in 0..<12 {
+            var entry = LogEntry()
+            entry.name = session.authName
+            entry.rank = session.name
+            entry.stamp = environment.now
+            entry.sequence = UInt64(nextNumber())
+            entry.channel = "cluster"
+            monitor.receive(
+                MessageEnvelope(MLog(fsid: monitor.monmap.fsid, entries: [entry])), on: session.connection)
+            try environment.advance(by: .seconds(2))
+        }
+        story.append("idle")
     }
 
     private mutating func change(_ monitor: Monitor) throws {

@@ -30,7 +30,9 @@ package struct StoreLineage {
     private let versions: [String: [UInt64]]
     /// Whether members were removed by an edit, with which no monitor has run yet.
     private let hasUnusedMonMap: Bool
-    /// The newest time that the monitors themselves have written.
+    /// The newest log version with a line of a monitor, and the latest time of such a line. Other daemons' clocks may be wrong.
+    private var ownLog = (version: UInt64(0), time: UTime.zero)
+    /// A time at which the monitors still ran. They may have run for much longer.
     private var lastActivity = UTime.zero
 
     init(_ source: StoreSource, _ profile: StoreProfile) {
@@ -43,7 +45,8 @@ package struct StoreLineage {
         let metadata = source.record(
             StoreKey(StorePrefix.monitorStore, "last_metadata"), as: MonitorMetadata.self)
         hasUnusedMonMap = profile.monMap.flatMap { metadata?.isOlder(than: $0) } ?? false
-        lastActivity = ([osdMapTime(newest(StorePrefix.osdMap))].compactMap(\.self) + logTimes).max() ?? .zero
+        ownLog = readOwnLog()
+        lastActivity = max(ownLog.time, osdMapTime(newest(StorePrefix.osdMap)) ?? .zero)
     }
 
     /// - Returns: nil unless this store has all commits of `other`, as far as their records show. A corrupt store and its
@@ -150,16 +153,21 @@ package struct StoreLineage {
     }
 
     /// A monitor that rejoins commits its old lines late, so the last version need not have the newest line.
-    private var logTimes: [UTime] {
-        (versions[StorePrefix.log] ?? []).suffix(50)
-            .flatMap { source.record(StoreKey(StorePrefix.log, "\($0)"), as: LogVersion.self)?.entries ?? [] }
-            .filter { $0.rank.type == .mon }.map(\.stamp)
+    private func readOwnLog() -> (version: UInt64, time: UTime) {
+        var found = (version: UInt64(0), time: UTime.zero)
+        for version in versions[StorePrefix.log] ?? [] {
+            let lines = source.record(StoreKey(StorePrefix.log, "\(version)"), as: LogVersion.self)
+            for entry in lines?.entries ?? [] where entry.rank.type == .mon {
+                found = (version, max(found.time, entry.stamp))
+            }
+        }
+        return found
     }
 
-    /// Whether the other store had stopped before this one did, and before this one got an osdmap that the other lacks.
+    /// Whether the log lines and osdmaps that the other store lacks were written after it had stopped.
     private func ranAfter(_ other: StoreLineage) -> Bool {
-        guard lastActivity >= other.lastActivity || mayLack(StorePrefix.log) || mayLack(StorePrefix.osdMap)
-        else { return false }
+        let hasOwnLines = ownLog.version > other.newest(StorePrefix.log) && !other.mayLack(StorePrefix.log)
+        guard !hasOwnLines || ownLog.time >= other.lastActivity else { return false }
         let next = versions[StorePrefix.osdMap]?.first { $0 > other.newest(StorePrefix.osdMap) }
         return next.flatMap(osdMapTime).map(other.ranWithoutMap(of:)) != true
     }

@@ -183,6 +183,7 @@ package struct StoreRanking {
         }
         let doubtful = entries.dropFirst().filter {
             ($0.isUnusable || $0.source.isCorrupt) && $0.succession(after: best) != nil
+                && best.succession(after: $0) != .proven
         }
         guard !doubtful.isEmpty else {
             return "start from \(best.source.name): \(reason(for: best)).\(repairAdvice)"
