@@ -137,6 +137,12 @@ private struct Verdicts {
                 #expect(announced.contains("\(item),"), "\(label): \(item) of \(one.source.name) is dropped")
             }
         }
+        if let latest = given.max(by: { $0.truth.runs.max() ?? 0 < $1.truth.runs.max() ?? 0 }),
+            given.count(where: { $0.truth.history == latest.truth.history }) == 1
+        {
+            let dropped = Self.items(of: latest.source).intersection(latest.truth.items).subtracting(result)
+            #expect(dropped.isEmpty, "\(label): an earlier history has won")
+        }
         guard isDecidable else { return }
         #expect(result == given.max { $0.truth.precedes($1.truth) }?.truth.items, "\(label)")
     }

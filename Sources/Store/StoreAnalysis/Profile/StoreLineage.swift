@@ -55,10 +55,14 @@ package struct StoreLineage {
         guard firstDifference(from: other) == nil else { return nil }
         if holdsLastCommit(of: other) { return .proven }
         guard !other.holdsLastCommit(of: self) else { return nil }
-        guard hasVersions(of: other), hasPools(of: other), ranAfter(other) else { return nil }
-        guard sharesOrigin(with: other) else { return replacesMonMap(of: other) ? .laterHistory : nil }
+        guard !conflicts(with: other), !other.conflicts(with: self) else { return nil }
+        // Versions can be compared only within one history, so only there may corruption excuse a lower one.
+        guard sharesOrigin(with: other) else {
+            let isLater = replacesMonMap(of: other) && covers(other, excusing: { newest($0) == 0 })
+            return isLater ? .laterHistory : nil
+        }
         let isBehind = profile.lastCommitted < other.profile.lastCommitted && !mayLack(StorePrefix.paxos)
-        return isBehind ? nil : .sameHistory
+        return !isBehind && covers(other, excusing: mayLack) ? .sameHistory : nil
     }
 
     /// Whether one store continues another, without a recovery or an edit in between.
@@ -119,12 +123,17 @@ package struct StoreLineage {
             || source.isCorrupt && source.version(.lastCommitted(service)) ?? 0 > newest(service)
     }
 
-    /// Whether no service is behind the other store's, or differs from it at the newest common version.
-    private func hasVersions(of other: StoreLineage) -> Bool {
-        Self.services.allSatisfy { service in
-            let (own, theirs) = (newest(service), other.newest(service))
-            return (own >= theirs || mayLack(service)) && !differs(from: other, service, min(own, theirs))
-        }
+    /// Whether no service is behind the other store's, and every pool of that store is here or may have been removed here.
+    private func covers(_ other: StoreLineage, excusing isExcused: (String) -> Bool) -> Bool {
+        let knowsPools = profile.osdMap?.poolMax ?? -1 >= other.profile.osdMap?.poolMax ?? -1
+        return (knowsPools || isExcused(StorePrefix.osdMap))
+            && Self.services.allSatisfy { newest($0) >= other.newest($0) || isExcused($0) }
+    }
+
+    /// Whether readable records show that the stores have run apart.
+    private func conflicts(with other: StoreLineage) -> Bool {
+        Self.services.contains { differs(from: other, $0, min(newest($0), other.newest($0))) }
+            || hasOtherPools(than: other) || hasRecordFromBefore(other)
     }
 
     private func differs(from other: StoreLineage, _ service: String, _ version: UInt64) -> Bool {
@@ -136,14 +145,10 @@ package struct StoreLineage {
         return Set([source.value(of: key), other.source.value(of: key)].compactMap(\.self)).count > 1
     }
 
-    /// Whether every pool of the other store is here, or may have been removed here.
-    private func hasPools(of other: StoreLineage) -> Bool {
-        guard let own = profile.osdMap, let theirs = other.profile.osdMap else { return true }
-        return own.fsid == theirs.fsid
-            && theirs.pools.allSatisfy { number, pool in
-                own.pools[number].map { $0.createTime == pool.createTime }
-                    ?? (number <= own.poolMax || mayLack(StorePrefix.osdMap))
-            }
+    private func hasOtherPools(than other: StoreLineage) -> Bool {
+        guard let own = profile.osdMap, let theirs = other.profile.osdMap else { return false }
+        return own.fsid != theirs.fsid
+            || theirs.pools.contains { (own.pools[$0] ?? $1).createTime != $1.createTime }
     }
 
     // MARK: Times
@@ -164,12 +169,11 @@ package struct StoreLineage {
         return found
     }
 
-    /// Whether the log lines and osdmaps that the other store lacks were written after it had stopped.
-    private func ranAfter(_ other: StoreLineage) -> Bool {
-        let hasOwnLines = ownLog.version > other.newest(StorePrefix.log) && !other.mayLack(StorePrefix.log)
-        guard !hasOwnLines || ownLog.time >= other.lastActivity else { return false }
+    /// Whether this store has log lines or an osdmap that the other lacks, although that one still ran afterwards.
+    private func hasRecordFromBefore(_ other: StoreLineage) -> Bool {
+        if ownLog.version > other.ownLog.version, ownLog.time < other.ownLog.time { return true }
         let next = versions[StorePrefix.osdMap]?.first { $0 > other.newest(StorePrefix.osdMap) }
-        return next.flatMap(osdMapTime).map(other.ranWithoutMap(of:)) != true
+        return next.flatMap(osdMapTime).map(other.ranWithoutMap(of:)) == true
     }
 
     private func ranWithoutMap(of time: UTime) -> Bool { time < lastActivity && !mayLack(StorePrefix.osdMap) }
