@@ -28,6 +28,23 @@ import Testing
             try Verdicts(given: given, label: "\(loss), repaired").check()
         }
     }
+
+    /// A hole in a write-ahead log can hide any key.
+    @Test(arguments: [false, true])
+    func `an intact store has precedence over a corrupt one with the same commits`(isIntactFirst: Bool) throws
+    {
+        let store = try #require(try ClusterLife(seed: 1).leftovers.last).store
+        let gap = StoreSource.Gap(reason: "a hole in the log", after: nil, before: nil)
+        var inputs = Rescue.Inputs()
+        inputs.members = [("a", nil)]
+        inputs.old = [
+            try StoreSource(name: "corrupt", store, gaps: [gap]), try StoreSource(name: "intact", store),
+        ]
+        if isIntactFirst { inputs.old.reverse() }
+        #expect(StoreRanking(inputs.old) { $0 }.entries.first?.source.name == "intact")
+        try inputs.chooseHistory()
+        #expect(try Set(Rescue(inputs).services.map(\.source)) == ["intact"])
+    }
 }
 
 private struct Given {
@@ -138,7 +155,8 @@ private struct Verdicts {
             }
         }
         if let latest = given.max(by: { $0.truth.runs.max() ?? 0 < $1.truth.runs.max() ?? 0 }),
-            given.count(where: { $0.truth.history == latest.truth.history }) == 1
+            given.count(where: { $0.truth.history == latest.truth.history }) == 1,
+            !latest.source.gaps.contains(where: \.mayHideConfigKeys)
         {
             let dropped = Self.items(of: latest.source).intersection(latest.truth.items).subtracting(result)
             #expect(dropped.isEmpty, "\(label): an earlier history has won")

@@ -54,7 +54,9 @@ package struct StoreLineage {
     func succession(after other: StoreLineage) -> Succession? {
         guard firstDifference(from: other) == nil else { return nil }
         if holdsLastCommit(of: other) { return .proven }
-        guard !other.holdsLastCommit(of: self) else { return nil }
+        guard other.profile.lastCommitted == profile.lastCommitted || !other.holdsLastCommit(of: self) else {
+            return nil
+        }
         guard !conflicts(with: other), !other.conflicts(with: self) else { return nil }
         // Versions can be compared only within one history, so only there may corruption excuse a lower one.
         guard sharesOrigin(with: other) else {

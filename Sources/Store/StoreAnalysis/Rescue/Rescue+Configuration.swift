@@ -57,3 +57,12 @@ extension Rescue {
                 .map { String($0.dropFirst(13).dropLast(5)) })
     }
 }
+
+extension StoreSource {
+    /// Whether all config-keys are readable, but not the counters by which they are compared with those of other stores.
+    var hasLostOnlyConfigCounters: Bool {
+        let counters = [StorePrefix.keyValues, StorePrefix.config].map(StoreKey.lastCommitted)
+        return counters.contains { version($0) == nil && mayHide($0) }
+            && !gaps.contains(where: \.mayHideConfigKeys)
+    }
+}

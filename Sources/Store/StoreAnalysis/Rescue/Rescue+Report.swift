@@ -164,12 +164,7 @@ extension Rescue {
         guard let service = services.first(where: { $0.kind.service == StorePrefix.keyValues }),
             let source = inputs.old.first(where: { $0.name == service.source })
         else { return nil }
-        let gaps = source.gaps.filter { gap in
-            gap.mayHide(StoreKey(StorePrefix.configKeys, ""))
-                || gap.mayHide(StoreKey(StorePrefix.configKeys, "~"))
-                || gap.after?.prefix == StorePrefix.configKeys || gap.before?.prefix == StorePrefix.configKeys
-                || gap.keys.contains { $0.prefix == StorePrefix.configKeys }
-        }
+        let gaps = source.gaps.filter(\.mayHideConfigKeys)
         return gaps.isEmpty ? nil : (source, gaps)
     }
 

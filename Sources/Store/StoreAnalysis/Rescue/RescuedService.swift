@@ -43,12 +43,8 @@ package struct RescuedService: Sendable {
     /// - Parameter sources: the newest first.
     init?(_ kind: Kind, in sources: [StoreSource]) {
         let found = sources.compactMap { source in Self.version(of: kind, in: source).map { (source, $0) } }
-        // The config-keys are complete without their counters, so a store that has lost those is no older for it.
         let isUncounted =
-            kind.service == StorePrefix.keyValues
-            && [kind.service, StorePrefix.config].contains {
-                found.first?.0.mayHide(.lastCommitted($0)) == true
-            }
+            kind.service == StorePrefix.keyValues && found.first?.0.hasLostOnlyConfigCounters == true
         // Of two stores with the same version, prefer an intact one.
         let highest = found.max { ($0.1, $1.0.gaps.count) < ($1.1, $0.0.gaps.count) }
         guard let best = isUncounted ? found.first : highest else { return nil }

@@ -24,6 +24,12 @@ extension StoreSource.Gap {
             && (before.map { !StoreKey.precedes($0, key) } ?? true)
     }
 
+    var mayHideConfigKeys: Bool {
+        let prefix = StorePrefix.configKeys
+        return mayHide(StoreKey(prefix, "")) || mayHide(StoreKey(prefix, "~")) || after?.prefix == prefix
+            || before?.prefix == prefix || keys.contains { $0.prefix == prefix }
+    }
+
     /// `between osdmap/7 and paxos/12`
     package var location: String {
         guard keys.isEmpty else {
