@@ -29,6 +29,28 @@ import Testing
         }
     }
 
+    /// A lost block exposes the counter of an older table.
+    @Test func `an outdated counter does not cost the newest store its config-keys`() throws {
+        let older = try #require(try ClusterLife(seed: 1).leftovers.last).store
+        let newer = older.copy()
+        var change = StoreTransaction()
+        change.put(
+            .lastCommitted(StorePrefix.paxos),
+            version: try #require(try older.version("paxos", "last_committed")) + 1)
+        try newer.apply(change)
+        let gap = StoreSource.Gap(
+            reason: "a lost block", after: StoreKey(StorePrefix.keyValues, "1"),
+            before: StoreKey(StorePrefix.log, "1"))
+        var inputs = Rescue.Inputs()
+        inputs.members = [("a", nil)]
+        inputs.old = [
+            try StoreSource(name: "older", older), try StoreSource(name: "newer", newer, gaps: [gap]),
+        ]
+        try inputs.chooseHistory()
+        #expect(
+            try Rescue(inputs).services.first { $0.kind.service == StorePrefix.keyValues }?.source == "newer")
+    }
+
     /// A hole in a write-ahead log can hide any key.
     @Test(arguments: [false, true])
     func `an intact store has precedence over a corrupt one with the same commits`(isIntactFirst: Bool) throws

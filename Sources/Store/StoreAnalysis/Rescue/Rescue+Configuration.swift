@@ -59,10 +59,10 @@ extension Rescue {
 }
 
 extension StoreSource {
-    /// Whether all config-keys are readable, but not the counters by which they are compared with those of other stores.
+    /// Whether all config-keys are current, but the counters by which they are compared may be missing or outdated. A hole in
+    /// a write-ahead log loses a change together with its counter.
     var hasLostOnlyConfigCounters: Bool {
-        let counters = [StorePrefix.keyValues, StorePrefix.config].map(StoreKey.lastCommitted)
-        return counters.contains { version($0) == nil && mayHide($0) }
-            && !gaps.contains(where: \.mayHideConfigKeys)
+        [StorePrefix.keyValues, StorePrefix.config].contains { mayHide(.lastCommitted($0)) }
+            && gaps.allSatisfy { $0.keys.isEmpty && !$0.mayHideConfigKeys }
     }
 }

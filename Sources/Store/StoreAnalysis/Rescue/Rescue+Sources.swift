@@ -54,8 +54,8 @@ extension Rescue {
             return RescueLoss(
                 what: "only in \(source.name): \(StoreInventory.shortList(items))",
                 meaning:
-                    "other sources have precedence, and may have removed or changed these on purpose. "
-                    + "'monstore-tool STORE ask' can still read them")
+                    "another source has precedence, but may have lost these instead of removing or changing them. "
+                    + "Read what is still needed with 'monstore-tool STORE ask', and add it")
         }
     }
 
