@@ -30,7 +30,8 @@ import Testing
     }
 
     /// A lost block exposes the counter of an older table.
-    @Test func `an outdated counter does not cost the newest store its config-keys`() throws {
+    @Test(arguments: [false, true])
+    func `an outdated counter does not cost the newest store its config-keys`(isUnusable: Bool) throws {
         let older = try #require(try ClusterLife(seed: 1).leftovers.last).store
         let newer = older.copy()
         var change = StoreTransaction()
@@ -38,13 +39,15 @@ import Testing
             .lastCommitted(StorePrefix.paxos),
             version: try #require(try older.version("paxos", "last_committed")) + 1)
         try newer.apply(change)
+        if isUnusable { try newer.erase(prefix: StorePrefix.osdMap) }
         let gap = StoreSource.Gap(
             reason: "a lost block", after: StoreKey(StorePrefix.keyValues, "1"),
             before: StoreKey(StorePrefix.log, "1"))
         var inputs = Rescue.Inputs()
         inputs.members = [("a", nil)]
         inputs.old = [
-            try StoreSource(name: "older", older), try StoreSource(name: "newer", newer, gaps: [gap]),
+            try StoreSource(name: "older", older, gaps: isUnusable ? [gap] : []),
+            try StoreSource(name: "newer", newer, gaps: isUnusable ? [] : [gap]),
         ]
         try inputs.chooseHistory()
         #expect(

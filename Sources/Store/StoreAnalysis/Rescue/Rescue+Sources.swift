@@ -55,7 +55,8 @@ extension Rescue {
                 what: "only in \(source.name): \(StoreInventory.shortList(items))",
                 meaning:
                     "another source has precedence, but may have lost these instead of removing or changing them. "
-                    + "Read what is still needed with 'monstore-tool STORE ask', and add it")
+                    + "Read what is still needed with 'monstore-tool STORE ask', after 'repair' if it is corrupt"
+            )
         }
     }
 

@@ -134,11 +134,7 @@ package struct Rescue {
 
     /// A Paxos version above any that an old monitor can have, so that a returning monitor syncs from this store.
     private var paxosVersion: UInt64 {
-        let seen = (inputs.old + inputs.leftOut + inputs.maps).map { source in
-            max(
-                source.version(.lastCommitted(StorePrefix.paxos)) ?? 0,
-                source.versions(of: StorePrefix.paxos).first ?? 0)
-        }
+        let seen = (inputs.old + inputs.leftOut + inputs.maps).map(\.newestCommit)
         return (seen.max() ?? 0) &+ 100_000
     }
 

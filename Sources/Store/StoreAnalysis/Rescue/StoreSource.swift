@@ -112,6 +112,11 @@ package final class StoreSource {
         }
     }
 
+    /// The highest Paxos version that the counter or the log shows.
+    var newestCommit: UInt64 {
+        max(version(.lastCommitted(StorePrefix.paxos)) ?? 0, versions(of: StorePrefix.paxos).first ?? 0)
+    }
+
     /// The numbered versions of a service, the newest first.
     func versions(of prefix: String) -> [UInt64] {
         keys(of: prefix).compactMap { versionNumber($0) }.sorted(by: >)
