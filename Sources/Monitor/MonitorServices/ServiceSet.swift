@@ -1,6 +1,8 @@
+import CephCommon
 import CephPlacement
 import Consensus
 import DequeModule
+import MonitorStore
 
 /// Creates the services, connects each to its dependencies, and lets them read the store and each commit.
 ///
@@ -155,6 +157,13 @@ package final class ServiceSet {
         for service in unpublished.joined() where service !== monMaps {
             service.checkSubscriptions(of: session)
         }
+    }
+
+    /// Selects the sessions that a value may update. Few sessions follow config-keys, and none follows health checks.
+    package func audience(of value: StoreTransaction) -> (Session) -> Bool {
+        let unfollowed = [StorePrefix.configKeys, keyValues.name, health.name, RequestMark.prefix]
+        let changesOnlyKeys = value.operations.allSatisfy { unfollowed.contains($0.prefix) }
+        return changesOnlyKeys ? keyValues.isFollowed : { _ in true }
     }
 
     /// Starts the services in a new quorum. A new cluster's first Paxos value must be its monmap.

@@ -52,11 +52,12 @@ extension Monitor {
     }
 
     /// Replies to a command, after the updates that its change causes. A manager would otherwise overwrite its next write.
-    package func reply(to request: Request, _ answer: CommandReply) {
+    /// - Parameter version: the Paxos version with the change, if this monitor has not stored it yet.
+    package func reply(to request: Request, _ answer: CommandReply, version: UInt64? = nil) {
         guard !request.hasReply, let command = request.message.body.as(MMonCommand.self) else { return }
         var ack = MMonCommandAck(
             result: answer.code, resultString: answer.status, command: command.command, data: answer.output)
-        ack.paxos.version = paxos.lastCommitted
+        ack.paxos.version = version ?? paxos.lastCommitted
         services.publishNow(to: request.session)
         reply(to: request, ack)
     }

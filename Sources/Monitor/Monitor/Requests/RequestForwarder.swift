@@ -236,19 +236,25 @@ final class RequestForwarder: MonitorComponent {
     /// executed.
     func noteMarks(in transaction: StoreTransaction) {
         guard monitor.operations.hasNumbered else { return }
+        let mayUpdate = monitor.services.audience(of: transaction)
         for mark in RequestMark.all(of: monitor.name, in: transaction) {
             monitor.operations.request(number: mark.number)?.committedMark = mark
-            answerRouted(by: mark)
+            answerRouted(by: mark, mayUpdate: mayUpdate)
         }
     }
 
-    /// Replies to a forwarded request with the reply in its mark, once this monitor has applied the value.
-    private func answerRouted(by mark: RequestMark) {
+    /// Replies to a forwarded request with the reply in its mark. The value is committed, and no monitor serves reads from
+    /// the state before it, so only a client that the value may update waits until this monitor has applied it.
+    private func answerRouted(by mark: RequestMark, mayUpdate: (Session) -> Bool) {
         guard monitor.isPeon, mark.number & RequestMark.readByPeonBit != 0, let answer = mark.reply,
             routed[mark.number]?.epoch == monitor.electionEpoch,
             let entry = routed.removeValue(forKey: mark.number)
         else { return }
-        holdReply(until: paxos.lastCommitted + 1) { [monitor] in monitor.reply(to: entry.request, answer) }
+        let version = paxos.lastCommitted + 1
+        guard mayUpdate(entry.request.session) else {
+            return monitor.reply(to: entry.request, answer, version: version)
+        }
+        holdReply(until: version) { [monitor] in monitor.reply(to: entry.request, answer) }
     }
 
     /// Finishes a request whose change was committed although its leader never replied.

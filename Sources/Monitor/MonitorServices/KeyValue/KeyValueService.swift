@@ -96,6 +96,10 @@ package final class KeyValueService: ServiceState, PaxosService {
         for name in session.subscriptions.keys where name.hasPrefix("kv:") { sendUpdates(session, name) }
     }
 
+    func isFollowed(by session: Session) -> Bool {
+        session.subscriptions.keys.contains { $0.hasPrefix("kv:") }
+    }
+
     private func sendUpdates(_ session: Session, _ name: String) {
         guard let subscription = session.subscriptions[name], subscription.next <= lastCommitted else {
             return

@@ -29,7 +29,7 @@ package struct RequestMark {
     package static let readByPeonBit: UInt64 = 1 << 62
     /// In a request's number: the peon waits for the commit before it sends maps. Earlier versions could send outdated maps.
     package static let sendsMapsBit: UInt64 = 1 << 61
-    private static let prefix = "mon_forward"
+    static let prefix = "mon_forward"
     /// The size limit for a reply in a mark. A longer reply is not worth replicating for the rare case that
     /// the leader dies.
     private static let longestReply = 65536
