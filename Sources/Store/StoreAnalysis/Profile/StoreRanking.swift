@@ -22,6 +22,11 @@ package struct StoreRanking {
             predecessors[ObjectIdentifier(other.source)]
         }
 
+        /// Whether this store continues another, and the reverse is impossible.
+        func isLater(than other: Entry) -> Bool {
+            succession(after: other) != nil && other.succession(after: self) == nil
+        }
+
         /// Whether each of two stores has, or may have, commits that the other lacks.
         package func isRival(of other: Entry) -> Bool {
             succession(after: other) == nil && other.succession(after: self) == nil
@@ -35,8 +40,9 @@ package struct StoreRanking {
             if profile.osdMap == nil { faults.append("no readable OSD map") }
             if profile.lastCommitted == 0 { faults.append("no Paxos log") }
             if source.isCorrupt {
-                faults.append(
-                    "\(source.gaps.count) \(source.needsRepair ? "corrupt parts" : "parts lost in a repair")")
+                let parts = source.gaps.count == 1 ? "part" : "parts"
+                let kind = source.needsRepair ? "corrupt \(parts)" : "\(parts) lost in a repair"
+                faults.append("\(source.gaps.count) \(kind)")
             }
             return faults
         }

@@ -58,11 +58,15 @@ extension Rescue {
     }
 }
 
-extension StoreSource {
-    /// Whether all config-keys are current, but the counters by which they are compared may be missing or outdated. A hole in
-    /// a write-ahead log loses a change together with its counter.
-    var hasLostOnlyConfigCounters: Bool {
-        [StorePrefix.keyValues, StorePrefix.config].contains { mayHide(.lastCommitted($0)) }
-            && gaps.allSatisfy { $0.keys.isEmpty && !$0.mayHideConfigKeys }
+extension Rescue.Inputs {
+    /// The stores that may have the newest config-keys. A later store whose config-keys are all readable rules out the
+    /// earlier ones, whatever its counters say: they lie in other blocks, and may be lost or outdated.
+    var configKeySources: [StoreSource] {
+        let complete = ranking.filter {
+            !$0.source.keys(of: StorePrefix.configKeys).isEmpty
+                && !$0.source.gaps.contains(where: \.mayHideConfigKeys)
+        }
+        let outdated = ranking.filter { entry in complete.contains { $0.isLater(than: entry) } }
+        return old.filter { source in !outdated.contains { $0.source === source } }
     }
 }

@@ -35,9 +35,10 @@ extension Rescue.Inputs {
         for source in replaced.reversed() {
             chosen += left.filter { $0.source === source && !chosen.contains(where: $0.isRival) }
         }
-        let ranking = StoreRanking(chosen.map(\.source)) { $0 }
-        if let (first, second) = ranking.rivals { throw RivalStores(first.source, second.source) }
-        old = ranking.entries.map(\.source)
+        let kept = StoreRanking(chosen.map(\.source)) { $0 }
+        if let (first, second) = kept.rivals { throw RivalStores(first.source, second.source) }
+        ranking = kept.entries
+        old = ranking.map(\.source)
         leftOut = all.entries.map(\.source).filter { source in !old.contains { $0 === source } }
     }
 }

@@ -22,6 +22,8 @@ package struct Rescue {
         package var old: [StoreSource] = []
         /// The stores that ``chooseHistory(replaced:)`` has removed from ``old``.
         var leftOut: [StoreSource] = []
+        /// The order of ``old``, as ``chooseHistory(replaced:)`` has found it.
+        var ranking: [StoreRanking.Entry] = []
         /// The time of the recovery, which tells its monmap from that of another recovery.
         package var now: UTime?
         package var keyrings: [KeyRing] = []
@@ -70,7 +72,9 @@ package struct Rescue {
         // ceph-objectstore-tool also collects the OSDs' keys.
         let collected = inputs.maps.compactMap { RescuedAuth.newest(in: $0).map { KeyRing($0.state.keys) } }
         authKeys = RescuedAuth(old, collected + inputs.keyrings, osds: osds)
-        services = RescuedService.kinds.compactMap { RescuedService($0, in: old) }
+        services = RescuedService.kinds.compactMap {
+            RescuedService($0, in: $0.service == StorePrefix.keyValues ? inputs.configKeySources : old)
+        }
         let mds = services.first { $0.kind.service == StorePrefix.mdsMap }
         filesystems = RescuedFilesystems(
             mds?.newest(in: old) ?? FSMap(),

@@ -43,13 +43,10 @@ package struct RescuedService: Sendable {
     /// - Parameter sources: the newest first.
     init?(_ kind: Kind, in sources: [StoreSource]) {
         let found = sources.compactMap { source in Self.version(of: kind, in: source).map { (source, $0) } }
-        // A newer store is not the first if no monitor can start from it.
-        let isUncounted =
-            kind.service == StorePrefix.keyValues && found.first?.0.hasLostOnlyConfigCounters == true
-            && found.allSatisfy { $0.0.newestCommit <= found[0].0.newestCommit }
         // Of two stores with the same version, prefer an intact one.
-        let highest = found.max { ($0.1, $1.0.gaps.count) < ($1.1, $0.0.gaps.count) }
-        guard let best = isUncounted ? found.first : highest else { return nil }
+        guard let best = found.max(by: { ($0.1, $1.0.gaps.count) < ($1.1, $0.0.gaps.count) }) else {
+            return nil
+        }
         (self.kind, source, version) = (kind, best.0.name, best.1)
     }
 

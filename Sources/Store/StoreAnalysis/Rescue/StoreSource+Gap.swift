@@ -24,10 +24,12 @@ extension StoreSource.Gap {
             && (before.map { !StoreKey.precedes($0, key) } ?? true)
     }
 
+    /// A hole in a write-ahead log loses a change together with its counter, so either name is evidence.
     var mayHideConfigKeys: Bool {
         let prefix = StorePrefix.configKeys
         return mayHide(StoreKey(prefix, "")) || mayHide(StoreKey(prefix, "~")) || after?.prefix == prefix
-            || before?.prefix == prefix || keys.contains { $0.prefix == prefix }
+            || before?.prefix == prefix
+            || keys.contains { [prefix, StorePrefix.keyValues, StorePrefix.config].contains($0.prefix) }
     }
 
     /// `between osdmap/7 and paxos/12`

@@ -12,9 +12,9 @@ package final class StoreSource {
     /// Whether files are corrupt now.
     let needsRepair: Bool
     private let reader: any KeyValueReader
-    /// The unreadable parts, in database order.
+    /// The readable keys, in database order.
     private var keysByPrefix: [String: [String]] = [:]
-    /// Whether parts of the store are unreadable.
+    /// The Paxos log, if parts of the store are unreadable.
     private var log: PaxosReplay?
     /// Whether a newer value of a key may be lost.
     private let mayBeOld: (StoreKey) -> Bool
