@@ -42,11 +42,14 @@ class Object:
         self.pool, self.name = pool, name
         self.content = None
         self.versions = [None]
+        self.recent = {}
         self.floor = 0
         self.lock = threading.Lock()
 
     def begin(self, content):
         with self.lock:
+            self.recent[len(self.versions)] = content
+            self.recent.pop(len(self.versions) - 20, None)
             self.versions.append(digest(content))
 
     def acknowledged(self, content):
@@ -54,7 +57,12 @@ class Object:
         with self.lock:
             self.floor = len(self.versions) - 1
 
-    def check(self, ioctx, who):
+    def is_shortened(self, found, floor):
+        """Whether a read has the bytes of a concurrent write, but an earlier length. docs/limits.md lists this bug of OSDs."""
+        contents = [content for n, content in self.recent.items() if n >= floor and content]
+        return any(digest(new[:len(old)]) == found for n, new in enumerate(contents) for old in contents[:n])
+
+    def check(self, ioctx, who, is_erasure_coded=False):
         with self.lock:
             floor = self.floor
         found = digest(read(ioctx, self.name))
@@ -62,6 +70,9 @@ class Object:
             allowed = [n for n in range(floor, len(self.versions)) if self.versions[n] == found]
             if allowed:
                 self.floor = max(self.floor, allowed[0])
+                return
+            if is_erasure_coded and self.is_shortened(found, floor):
+                print(f"known bug of Ceph's OSDs: {who} of {self.pool}/{self.name} had an earlier length", file=sys.stderr)
                 return
             older = [n for n in range(floor) if self.versions[n] == found]
         what = f"version {older[-1]}" if older else f"{found}, which nobody wrote"
@@ -203,13 +214,15 @@ class Reader(threading.Thread):
         self.objects = [o for writer in writers for o in writer.objects]
         self.cluster = connect()
         self.ioctx = open_pool(self.cluster, pool)
+        query = {"prefix": "osd pool get", "pool": pool, "var": "erasure_code_profile"}
+        self.is_erasure_coded = self.cluster.mon_command(json.dumps(query), b"")[0] == 0
         self.stopping = False
 
     def run(self):
         while not self.stopping:
             target = self.random.choice(self.objects)
             try:
-                target.check(self.ioctx, "a read")
+                target.check(self.ioctx, "a read", self.is_erasure_coded)
             except Exception as error:  # noqa: BLE001, a client must never see any error
                 violations.append(f"reading {target.pool}/{target.name} failed: {error!r}")
                 return
