@@ -18,7 +18,8 @@ extension Monitor {
     /// ceph-mon, and programs that compare versions do not see an unfinished upgrade.
     package func chooseVersion() {
         // With equal numbers the first wins. A daemon's own text is exact, and `ceph versions` groups by the text.
-        let observed = newest(of: [versionOfCephDaemons, installedVersion].compactMap(\.self))
+        let observed = newest(
+            of: [versionOfCephDaemons, installedVersion ?? clientVersion].compactMap(\.self))
         let tolerated = toleratedOptions
         version = observed ?? newest(in: reportedMonitorMetadata) ?? .typical(of: release)
         let extras = CommandExtras(of: self)
@@ -51,7 +52,7 @@ extension Monitor {
         return isUnknown ? [gateways.name] : []
     }
 
-    private var reportedMonitorMetadata: [DaemonMetadata] {
+    var reportedMonitorMetadata: [DaemonMetadata] {
         (try? storedMonitorMetadata())?.monitors.map(\.value) ?? []
     }
 

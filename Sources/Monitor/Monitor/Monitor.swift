@@ -40,8 +40,13 @@ package final class Monitor {
     }
     /// The Ceph version that this monitor reports.
     package internal(set) var version = ProgramVersion.typical(of: .pacific)
-    /// The version of the Ceph programs on this host; nil if there are none. Set before the monitor loads.
+    /// The version that this host's ceph-mon has reported; nil if there is none, or if the cluster cannot rise any further.
+    /// Set before the monitor loads, like the next two.
     package var installedVersion: ProgramVersion?
+    /// The program that has reported ``installedVersion``.
+    package var installedPath = "ceph-mon"
+    /// The version of this host's `ceph` command. It may be shown, but never raises the release.
+    package var clientVersion: ProgramVersion?
     /// The release that the operator declined when this monitor's store was created. Set before the monitor loads.
     package var declinedRelease: CephRelease?
     /// Handles `ceph tell` commands for this process.
@@ -78,6 +83,7 @@ package final class Monitor {
     private(set) lazy var clusterLogWriter = ClusterLogWriter(monitor: self)
     /// The session with the active manager.
     package private(set) lazy var manager = ManagerClient(monitor: self)
+    private lazy var releaseHolds = ReleaseHolds(monitor: self)
     private lazy var tickTimer = OneShotTimer(member)
 
     /// - Parameters:
@@ -179,6 +185,7 @@ package final class Monitor {
         MonitorMetadataStore(monitor: self).proposeFingerprintIfMissing()
         chooseVersion()
         MonitorMetadataStore(monitor: self).proposeVersionsIfOutdated()
+        releaseHolds.report()
     }
 
     /// The leader's command descriptions, encoded for its peons.

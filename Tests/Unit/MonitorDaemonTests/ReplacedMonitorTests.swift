@@ -41,6 +41,43 @@ import Testing
             "CEPH_RELEASE_NAME = \"x\"", "CEPH_RELEASE = \"\(release)\"",
         ]
         try write(lines.joined(separator: "\n").utf8, to: "ceph")
+        try install(
+            "ceph-mon",
+            printing: "ceph version \(release).2.\(point) (abc) \(CephRelease(rawValue: UInt8(release)))")
+    }
+
+    private func install(_ name: String, printing line: String) throws {
+        try FileManager.default.createDirectory(
+            atPath: "\(directory.path)/other", withIntermediateDirectories: true)
+        // A script that this process had open for writing could be busy in a concurrent test's child.
+        let script = #"printf '#!/bin/sh\necho "%s"\n' "$1" > "$0"; chmod +x "$0""#
+        try #require(try Program.run("sh", ["-c", script, "\(directory.path)/\(name)", line]).status == 0)
+    }
+
+    private func vouchedVersion(as program: String = "swift-ceph-mon") -> String? {
+        let path = "\(directory.path):\(directory.path)/other"
+        return InstalledCeph(program: program, environment: ["PATH": path]).monitor?.version.short
+    }
+
+    @Test func `a client vouches for no release`() throws {
+        try installCeph(20)
+        try FileManager.default.removeItem(atPath: "\(directory.path)/ceph-mon")
+        #expect(vouchedVersion() == nil)
+    }
+
+    @Test func `the oldest ceph-mon in PATH decides, unless one is next to the program`() throws {
+        try installCeph(20)
+        try install("other/ceph-mon", printing: "ceph version 18.2.7 (abc) reef")
+        #expect(vouchedVersion() == "18.2.7")
+        #expect(vouchedVersion(as: "\(directory.path)/swift-ceph-mon") == "20.2.9")
+    }
+
+    @Test func `the daemons next to ceph-mon vouch if this program has taken that name`() throws {
+        try installCeph(20)
+        try install("ceph-mon", printing: "ceph version 20.2.9 (abc) tentacle (stable), swift-ceph-mon 1")
+        #expect(vouchedVersion() == nil)
+        try install("ceph-osd", printing: "ceph version 19.2.3 (abc) squid")
+        #expect(vouchedVersion() == "19.2.3")
     }
 
     @Test func `the key of mon. comes from the data directory, whichever keyring the configuration names`()
@@ -101,7 +138,7 @@ import Testing
             var map = MonMap()
             (map.minMonRelease, map.persistentFeatures) = (release, .supported(by: release))
             return
-                "\(WayBack(to: try configuration().installed, monmap: map, engine: engine, directory: "d"))"
+                "\(WayBack(to: try configuration().installed.monitor, monmap: map, engine: engine, directory: "d"))"
         }
         #expect(try verdict(.reef).hasPrefix("unknown"))
         try installCeph(18)

@@ -49,7 +49,7 @@ struct MonitorMetadataStore: MonitorComponent {
             let wanted = monitor.versionOfCephDaemons, let known = try? monitor.storedMonitorMetadata()
         else { return }
         // Where Ceph is installed, a newer version means that the upgrade has begun with that monitor's host.
-        let keepsNewer = monitor.installedVersion?.release == monitor.release
+        let keepsNewer = (monitor.installedVersion ?? monitor.clientVersion)?.release == monitor.release
         var changed: [Int: DaemonMetadata] = [:]
         for (rank, metadata) in known.monitors where metadata[MonitorProgram.metadataKey] != nil {
             let old = ProgramVersion(pretty: metadata["ceph_version"] ?? "")

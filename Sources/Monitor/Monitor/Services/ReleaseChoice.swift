@@ -27,8 +27,14 @@ package struct ReleaseChoice: MonitorComponent {
         }
     }
 
-    private var declined: [CephRelease] {
+    var declined: [CephRelease] {
         [monitor.declinedRelease, storedDeclined].compactMap(\.self).filter { $0 > monmap.level }
+    }
+
+    /// Whether the monmap lacks a release or a feature that this program has.
+    package var canRise: Bool {
+        monmap.epoch == 0 || monmap.level < .newest
+            || !monmap.requiredFeatures.isSuperset(of: ReleaseLimit(of: .own).features)
     }
 
     /// The installed version, if its ceph-mon would raise the cluster's release or features. Ceph skips at most one release.

@@ -12,16 +12,17 @@ enum WayBack: Equatable {
     case closed(String)
     case unknown(String)
 
-    init(to installed: InstalledCeph?, monmap: MonMap, engine: StoreEngine, directory: String) {
-        guard let installed, let version = installed.version else {
-            self = .unknown("no 'ceph' command in PATH names the installed version")
+    init(to installed: InstalledCeph.Daemon?, monmap: MonMap, engine: StoreEngine, directory: String) {
+        guard let installed else {
+            self = .unknown("no ceph-mon is installed next to this program or in PATH")
             return
         }
-        guard installed.release != .unknown else {
-            self = .unknown("'ceph-mon --version' names no known release")
+        let version = installed.version
+        guard version.release != .unknown else {
+            self = .unknown("'\(installed.path) --version' names no known release")
             return
         }
-        let (name, release) = ("ceph-mon \(version.short)", installed.release)
+        let (name, release) = ("ceph-mon \(version.short)", version.release)
         let lacking = monmap.requiredFeatures.intersection(.ofPointReleases).subtracting(
             .backported(to: version.numbers))
         if engine == .leveldb, release >= .quincy {
@@ -41,7 +42,7 @@ enum WayBack: Equatable {
 
     /// Also judges the files and keys that ceph-mon would read.
     init(for monitor: Monitor, _ configuration: DaemonConfiguration, engine: StoreEngine) {
-        let installed = configuration.installed?.ofMonitor()
+        let installed = configuration.installed.monitor
         self.init(
             to: installed, monmap: monitor.monmap, engine: engine, directory: configuration.dataDirectory)
         guard case .open = self, let version = installed?.version,

@@ -18,11 +18,8 @@ struct DaemonConfiguration {
     let fileObstacle: String?
     /// Warnings about the configuration, one line each.
     let warnings: [String]
-    /// The Ceph programs on this host; nil if there are none.
-    let installed: InstalledCeph?
-    /// The release of the `ceph-mon` that must be able to take a new store over; nil if there is none. Ceph 16 opens
-    /// the default store anyway, so it counts only if this program is installed in its place.
-    let replacedRelease: CephRelease?
+    let installed: InstalledCeph
+    private let isNamedCephMon: Bool
 
     /// - Parameter program: the name under which this process was started.
     init(
@@ -31,8 +28,7 @@ struct DaemonConfiguration {
     ) throws {
         self.commandLine = commandLine
         installed = InstalledCeph(program: program, environment: environment)
-        let isCephMon = program.split(separator: "/").last == "ceph-mon"
-        replacedRelease = installed.flatMap { isCephMon || $0.release >= .quincy ? $0.release : nil }
+        isNamedCephMon = program.split(separator: "/").last == "ceph-mon"
         guard let id = commandLine.id, !id.isEmpty else {
             throw UsageError("no monitor id given: pass -i ID (see swift-ceph-mon --help)")
         }
@@ -141,7 +137,13 @@ struct DaemonConfiguration {
     }
 
     /// The Ceph version of this process before it has read a store.
-    var version: ProgramVersion { InstalledCeph.shownVersion(with: installed) }
+    var version: ProgramVersion { installed.shownVersion }
+
+    /// The release of the `ceph-mon` that must be able to take a new store over; nil if there is none. Ceph 16 opens
+    /// the default store anyway, so it counts only if this program is installed in its place.
+    var replacedRelease: CephRelease? {
+        installed.release.flatMap { isNamedCephMon || $0 >= .quincy ? $0 : nil }
+    }
 
     func path(_ option: StringOption) -> String { options.expand(options.string(option)) }
     var dataDirectory: String { path(.mon_data) }

@@ -12,7 +12,7 @@ struct DeclinedRelease {
 
     func record() throws {
         guard let chosen = configuration.commandLine.release,
-            let installed = configuration.installed?.release, chosen < installed
+            let installed = configuration.installed.release, chosen < installed
         else { return }
         try MonitorDataDirectory.makeDirectory(configuration.dataDirectory)
         try MonitorDataDirectory.write("\(installed)\n", to: path)
@@ -25,7 +25,7 @@ struct DeclinedRelease {
             !$0.isWhitespace
         }
         // An upgrade cannot be undone, so a corrupt file still declines it.
-        return CephRelease(name: name) ?? configuration.installed?.release
+        return CephRelease(name: name) ?? configuration.installed.release
     }
 }
 
@@ -33,11 +33,12 @@ extension Monitor {
     /// Tells the monitor which release its host has, and which one its operator has declined.
     func adoptReleases(of configuration: DaemonConfiguration) {
         declinedRelease = DeclinedRelease(configuration: configuration).recorded
-        installedVersion = configuration.installed?.version
-        // Asking ceph-mon takes a tenth of a second, so that is done only before a rise.
-        guard let installed = configuration.installed,
-            monmap.epoch == 0 || ReleaseChoice(monitor: self).installedUpgrade != nil
-        else { return }
-        installedVersion = installed.ofMonitor().version
+        clientVersion = configuration.installed.clientVersion
+        // Asking takes a tenth of a second, and the answer matters only while the cluster can still rise.
+        guard ReleaseChoice(monitor: self).canRise, let daemon = configuration.installed.monitor else {
+            return
+        }
+        installedVersion = daemon.version
+        installedPath = daemon.path
     }
 }

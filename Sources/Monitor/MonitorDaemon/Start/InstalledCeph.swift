@@ -1,31 +1,71 @@
 import ByteText
 import CephEncoding
-import Glibc
-import Monitor
 import MonitorServices
+import NIOConcurrencyHelpers
 import SystemSupport
 
 /// The Ceph programs on this host, or in this image.
-struct InstalledCeph {
-    let release: CephRelease
-    /// The version that the installed daemons report; nil if only the release is known.
-    let version: ProgramVersion?
-    private let directory: String
-
-    /// Reads the version from the `ceph` command, a script that names it in its first lines. Running `ceph-mon` would be
-    /// slow, and that name may belong to this program. Fails if there is no such script.
-    /// - Parameters:
-    ///   - program: the name under which this process was started. Its directory is searched before `PATH`.
-    init?(program: String = Invocation.arguments.first ?? "", environment: [String: String]) {
-        let own = program.contains("/") ? [FileSystem.parent(of: program)] : []
-        let directories = own + (environment["PATH"] ?? "/usr/bin").split(separator: ":").map(String.init)
-        guard let found = directories.lazy.compactMap({ InstalledCeph(script: "\($0)/ceph") }).first else {
-            return nil
-        }
-        self = found
+final class InstalledCeph: Sendable {
+    /// A daemon that has been asked for its version.
+    struct Daemon: Sendable {
+        let path: String
+        /// The release is unknown if the daemon has not named one.
+        let version: ProgramVersion
     }
 
-    private init?(script path: String) {
+    /// The version of the `ceph` command. It names versions and chooses defaults, but proves nothing about the daemons.
+    let clientVersion: ProgramVersion?
+    private let monitorPaths: [String]
+    private let environment: [String: String]
+    private let answers = NIOLockedValueBox<[Daemon]?>(nil)
+
+    /// Runs no program yet.
+    /// - Parameter program: the name under which this process was started. A `ceph-mon` in its directory hides those in `PATH`.
+    init(program: String = Invocation.arguments.first ?? "", environment: [String: String]) {
+        let own = program.contains("/") ? [FileSystem.parent(of: FileSystem.absolute(program))] : []
+        let searched = (environment["PATH"] ?? "/usr/bin").split(separator: ":").map(String.init)
+            .filter { $0.hasPrefix("/") }
+        let beside = Self.files(named: ["ceph-mon"], in: own)
+        monitorPaths = beside.isEmpty ? Self.files(named: ["ceph-mon"], in: searched) : beside
+        clientVersion = Self.files(named: ["ceph"], in: own + searched).lazy.compactMap(Self.version).first
+        self.environment = environment
+    }
+
+    /// The oldest `ceph-mon` that this host could go back to; nil if there is none. Where swift-ceph-mon has taken that name, the
+    /// daemons next to it stand in. The first call runs each of these programs.
+    var monitor: Daemon? {
+        let daemons = answers.withLockedValue { answers in
+            let found = answers ?? monitorPaths.flatMap(witnesses)
+            answers = found
+            return found
+        }
+        return daemons.first { $0.version.release == .unknown }
+            ?? daemons.min { $0.version.isOlder(than: $1.version) }
+    }
+
+    /// The release for which a new store is made; nil on a host without Ceph.
+    var release: CephRelease? {
+        [monitor?.version, clientVersion].compactMap(\.?.release).first { $0 != .unknown }
+    }
+
+    /// The version that this program shows where it knows no cluster: the client's, if it supports that.
+    var shownVersion: ProgramVersion {
+        guard let version = clientVersion, version.release >= .pacific else { return .typical(of: .pacific) }
+        return version.release <= .newest ? version : .typical(of: .newest)
+    }
+
+    /// The existing files, each once, although `/bin` may be a link to `/usr/bin`.
+    private static func files(named names: [String], in directories: [String]) -> [String] {
+        var seen: [FileStatus] = []
+        return directories.flatMap { directory in names.map { "\(directory)/\($0)" } }.filter { path in
+            guard let status = try? FileStatus(of: path) else { return false }
+            defer { seen.append(status) }
+            return !seen.contains { $0.identity == status.identity }
+        }
+    }
+
+    /// The `ceph` command is a script that names its version in its first lines.
+    private static func version(inScript path: String) -> ProgramVersion? {
         guard let data = FileSystem.contents(ofRegularFile: path) else { return nil }
         var values: [String: String] = [:]
         for line in String(decoding: data.prefix(8192), as: UTF8.self).split(separator: "\n")
@@ -35,59 +75,24 @@ struct InstalledCeph {
         }
         guard let release = values["CEPH_RELEASE"].flatMap({ UInt8($0) }).map(CephRelease.init(rawValue:))
         else { return nil }
-        self.release = release
-        directory = FileSystem.parent(of: path)
-        version = values["CEPH_GIT_NICE_VER"].map {
-            ProgramVersion(
-                number: $0, commit: values["CEPH_GIT_VER"] ?? "", release: release,
-                type: values["CEPH_RELEASE_TYPE"] ?? "stable")
+        return ProgramVersion(
+            number: values["CEPH_GIT_NICE_VER"] ?? "\(release.rawValue)",
+            commit: values["CEPH_GIT_VER"] ?? "",
+            release: release, type: values["CEPH_RELEASE_TYPE"] ?? "stable")
+    }
+
+    private func witnesses(ofMonitor path: String) -> [Daemon] {
+        if (try? FileStatus(of: path).identity) != (try? FileStatus(of: "/proc/self/exe").identity) {
+            let monitor = ask(path)
+            guard monitor.version.pretty.contains("swift-ceph-mon") else { return [monitor] }
         }
+        return Self.files(named: ["ceph-mgr", "ceph-osd", "ceph-mds"], in: [FileSystem.parent(of: path)]).map(
+            ask)
     }
 
-    private init(_ version: ProgramVersion, in directory: String) {
-        release = version.release
-        self.version = version
-        self.directory = directory
-    }
-
-    /// Asks the `ceph-mon` next to the script, whose package may have been held back. If that program gives no version, the
-    /// release is unknown. The script's version stands if there is no `ceph-mon`, or swift-ceph-mon has taken its name.
-    func ofMonitor() -> InstalledCeph {
-        let path = "\(directory)/ceph-mon"
-        guard let program = try? FileStatus(of: path),
-            program.identity != (try? FileStatus(of: "/proc/self/exe").identity)
-        else { return self }
-        let line =
-            Self.output(of: [path, "--version"]).byteLines.first { $0.hasPrefix("ceph version ") } ?? ""
-        return line.contains("swift-ceph-mon")
-            ? self : InstalledCeph(ProgramVersion(pretty: String(line)), in: directory)
-    }
-
-    /// The start of a program's output. The program is killed if it has printed nothing after ten seconds.
-    private static func output(of words: [String]) -> String {
-        var ends: [Int32] = [0, 0]
-        guard pipe(&ends) == 0 else { return "" }
-        defer { close(ends[0]) }
-        var child = Spawn(words)
-        child.environment = ["PATH": "/usr/bin:/bin"]
-        child.redirections = [
-            .read(0, from: "/dev/null"), .duplicate(1, of: ends[1]), .write(2, to: "/dev/null"),
-        ]
-        let process = try? child.start()
-        close(ends[1])
-        guard let process else { return "" }
-        var waiting = pollfd(fd: ends[0], events: Int16(POLLIN), revents: 0)
-        var bytes = [UInt8](repeating: 0, count: 1024)
-        let count = poll(&waiting, 1, 10_000) > 0 ? read(ends[0], &bytes, bytes.count) : 0
-        kill(process, SIGKILL)
-        _ = try? Spawn.wait(for: process)
-        return String(decoding: bytes[..<max(count, 0)], as: UTF8.self)
-    }
-
-    /// The version that this program shows where it knows no cluster: the installed version, if it supports that.
-    static func shownVersion(with installed: InstalledCeph?) -> ProgramVersion {
-        guard let installed, installed.release >= .pacific else { return .typical(of: .pacific) }
-        guard installed.release <= .newest else { return .typical(of: .newest) }
-        return installed.version ?? .typical(of: installed.release)
+    private func ask(_ path: String) -> Daemon {
+        let output = Spawn.output(of: [path, "--version"], environment: environment, within: .seconds(10))
+        let line = output?.byteLines.first { $0.hasPrefix("ceph version ") }
+        return Daemon(path: path, version: ProgramVersion(pretty: line ?? ""))
     }
 }

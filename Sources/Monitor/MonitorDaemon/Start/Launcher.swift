@@ -32,7 +32,7 @@ package enum Launcher {
                 Terminal.print(MonitorCommandLine.usage, terminator: "")
                 return .ended(0)
             case .version:
-                let version = InstalledCeph.shownVersion(with: InstalledCeph(environment: environment))
+                let version = InstalledCeph(environment: environment).shownVersion
                 Terminal.print("\(version.pretty), swift-ceph-mon \(BuildIdentity.description)")
                 return .ended(0)
             case .generateKeyring(let path):

@@ -140,6 +140,20 @@ import Testing
                 == .dependsOnPeers("min_mon_release from reef to tentacle"))
     }
 
+    @Test func `the log names a host whose ceph-mon is older than another host's`() throws {
+        let quorum = try SteppedQuorum(settings: [:], release: .reef)
+        for (monitor, version) in zip(quorum.monitors, [6, 6, 2]) {
+            monitor.installedVersion = Self.versions[version]
+        }
+        #expect(quorum.monitors.allSatisfy { ReleaseHolds(monitor: $0).lines.isEmpty })
+        try quorum.run("mon set election_strategy", ["strategy": .string("disallow")])
+        let lines = quorum.monitors.flatMap { ReleaseHolds(monitor: $0).lines }
+        #expect(lines.count == 1)
+        #expect(
+            lines.first?.contains(/^mon.c .*at reef: ceph-mon is 18.2.7; install ceph-mon of tentacle/)
+                == true)
+    }
+
     @Test(arguments: [true, false]) func `a declined release is not reached through a ceph-mon member`(
         cephMonLeads: Bool
     ) {

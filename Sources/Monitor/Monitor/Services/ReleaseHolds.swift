@@ -1,0 +1,77 @@
+import CephCluster
+import CephEncoding
+import Consensus
+import MonitorServices
+
+/// Names the hosts that hold the cluster's release down in the cluster log, once per quorum.
+///
+/// Only a monitor knows the programs of its own host, so each reports itself. Upgraded ones also report the ceph-mon members.
+final class ReleaseHolds: MonitorComponent {
+    unowned let monitor: Monitor
+    private var reported = (electionEpoch: UInt32(0), lines: Set<String>())
+
+    init(monitor: Monitor) { self.monitor = monitor }
+
+    func report() {
+        guard monmap.level < .newest else { return }
+        if reported.electionEpoch != monitor.electionEpoch { reported = (monitor.electionEpoch, []) }
+        for line in lines where reported.lines.insert(line).inserted { monitor.clusterLog(.info, line) }
+    }
+
+    var lines: [String] {
+        let choice = ReleaseChoice(monitor: monitor)
+        let members = monitor.reportedMonitorMetadata
+        // The records of two monmaps have different ranks.
+        guard members.count == monmap.count, choice.declined.isEmpty else { return [] }
+        guard let upgrade = choice.installedUpgrade, upgrade.release > monmap.level else {
+            return ownReason(members).map { [line(monitor.name, monitor.committedHostname, $0)] } ?? []
+        }
+        return zip(monmap.ranks, members).compactMap { name, metadata in
+            guard let version = Self.cephMonVersion(metadata), version.release <= monmap.level else {
+                return nil
+            }
+            return line(
+                name, metadata["hostname"],
+                "it runs ceph-mon \(version.short); \(advice(name, upgrade.release))")
+        }
+    }
+
+    private func line(_ name: String, _ host: String?, _ reason: String) -> String {
+        "mon.\(name)\(host.map { " on \($0)" } ?? "") holds min_mon_release at \(monmap.level): \(reason)"
+    }
+
+    private func advice(_ name: String, _ release: CephRelease) -> String {
+        "install ceph-mon of \(release) on its host, and restart mon.\(name)"
+    }
+
+    private func ownReason(_ members: [DaemonMetadata]) -> String? {
+        let (installed, path) = (monitor.installedVersion, monitor.installedPath)
+        if let installed, installed.release == .unknown {
+            return
+                "'\(path) --version' names no known release; repair that program, and restart mon.\(monitor.name)"
+        }
+        if let installed, installed.release > monmap.level {
+            return
+                "\(path) is \(installed.short), more than two releases ahead; install a release in between first"
+        }
+        let offered =
+            members.compactMap(Self.offeredRelease) + [monitor.clientVersion?.release].compactMap(\.self)
+        guard let wanted = offered.filter({ $0 > monmap.level && $0 <= .newest }).min() else { return nil }
+        if let installed { return "\(path) is \(installed.short); \(advice(monitor.name, wanted))" }
+        // A host without Ceph follows the ceph-mon members.
+        guard members.allSatisfy({ Self.cephMonVersion($0) == nil }) else { return nil }
+        return "no ceph-mon is installed there, and the 'ceph' command proves nothing; to upgrade, "
+            + "\(advice(monitor.name, wanted)), or give up the way back with "
+            + "'ceph mon feature set \(wanted) --yes-i-really-mean-it'"
+    }
+
+    /// Nil for swift-ceph-mon.
+    private static func cephMonVersion(_ metadata: DaemonMetadata) -> ProgramVersion? {
+        metadata[MonitorProgram.metadataKey] == nil ? metadata["ceph_version"].map(ProgramVersion.init) : nil
+    }
+
+    private static func offeredRelease(_ metadata: DaemonMetadata) -> CephRelease? {
+        cephMonVersion(metadata)?.release
+            ?? metadata[ReleaseChoice.limitKey].flatMap { CephRelease(name: $0) }
+    }
+}
