@@ -9,7 +9,7 @@ import NIOCore
 /// `monctl doctor`
 struct Doctor: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "doctor", abstract: "Finds out why monitors are out of the quorum.",
+        commandName: "doctor", abstract: "Checks the monitors, the network and this host's client.",
         discussion: """
             Needs no quorum, changes nothing, and takes less than 15 seconds. As root on a monitor's host, it also examines \
             that monitor's files and start, and uses its key to compare the keys and clocks of all monitors.
@@ -28,7 +28,9 @@ struct Doctor: AsyncParsableCommand {
         let host = try await HostFacts(
             file: options.configurationPath ?? found?.configuration, name: options.name,
             cluster: options.cluster,
-            overrides: keyring + options.overrides, startCheck: StartCheck.failures)
+            overrides: keyring + options.overrides,
+            cephVersion: StartCheck.cephVersion(in: environmentVariable("PATH")),
+            startCheck: StartCheck.failures)
         let diagnosis = await MonitorDiagnosis(host, isThorough: true)
         var output = diagnosis.text
         if let format = monctl.io.structuredFormat {

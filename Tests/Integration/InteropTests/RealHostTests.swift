@@ -12,10 +12,15 @@ struct RealHostTests {
             "mon_data = $PWD/\$cluster-a" "run_dir = $PWD" "log_file = $PWD/log" "pid_file = $PWD/pid" \
             'mon_cluster_log_to_file = false' > ceph.conf
         swift-ceph-mon --generate-keyring keyring
-        mon() { swift-ceph-mon -i a "$@"; }
+        ln -s "$1/swift-ceph-mon" bin
+        mon() { PATH=$PWD/bin bin/swift-ceph-mon -i a "$@"; }
         within() { for _ in {1..150}; do "$@" && return; sleep 0.2; done; false; }
         restart() { pid=$(< pid); kill $pid; within test ! -e /proc/$pid; mon; }
-        install_ceph() { printf 'CEPH_GIT_NICE_VER = "%s"\nCEPH_RELEASE = "%s"\n' $1 ${1%%.*} > bin/ceph; }
+        install_client() { printf 'CEPH_GIT_NICE_VER = "%s"\nCEPH_RELEASE = "%s"\n' $1 ${1%%.*} > bin/ceph; }
+        install_mon() { printf '#!/bin/sh\n%s\n' "$1" > bin/ceph-mon; chmod +x bin/ceph-mon; }
+        names=([18]=reef squid tentacle)
+        install_ceph() { install_client $1; install_mon "echo 'ceph version $1 (0) ${names[${1%%.*}]} (stable)'"; }
+        logs() { monctl log last 100 | grep "$1"; }
         set -x
         """#
 
@@ -74,7 +79,6 @@ struct RealHostTests {
     @Test func `the release follows the host's ceph-mon, and a rise is predicted and logged`() throws {
         try expectSuccess(
             """
-            install_mon() { printf '#!/bin/sh\\n%s\\n' "$1" > bin/ceph-mon; chmod +x bin/ceph-mon; }
             install_ceph 18.2.7; mon --mkfs; mon; monctl osd set noout
             install_ceph 20.2.4
             for script in 'echo "ceph version 18.2.7 (0) reef (stable)"' 'exit 127'; do
@@ -82,10 +86,71 @@ struct RealHostTests {
                 mon --check | grep 'release: ok: stays at reef'
                 restart; monctl osd set noin; monctl osd unset noin; monctl mon dump | grep '(reef)'
             done
+            within logs "mon.a .*holds min_mon_release at reef: '/.*bin/ceph-mon --version' names no known release"
             install_mon 'echo "ceph version 20.2.4 (0) tentacle (stable)"'
             mon --check | grep 'release: warning: .* from reef to tentacle'
-            restart; within sh -c 'monctl log last 100 | grep "min_mon_release from reef to tentacle"'
+            restart; within logs 'min_mon_release from reef to tentacle'
             """)
+    }
+
+    @Test func `a newer client raises no release, and the log says what would`() throws {
+        try expectSuccess(
+            """
+            install_ceph 18.2.7; mon --mkfs; mon; monctl osd set noout
+            rm bin/ceph-mon; install_client 20.2.4
+            mon --check | grep 'way back: not checked'
+            restart; within logs 'no ceph-mon is installed there.*ceph mon feature set tentacle'
+            monctl mon dump | grep '(reef)'
+            monctl mon feature set tentacle --yes-i-really-mean-it
+            within sh -c 'monctl mon dump | grep "(tentacle)"'
+            """)
+    }
+
+    @Test func `doctor names a file system that has turned read-only after an error`() throws {
+        try expectSuccess(
+            """
+            truncate -s 200M disk; mkfs.ext4 -q disk; mkdir ceph-a; mount -o loop,errors=remount-ro disk ceph-a
+            rmdir ceph-a/lost+found; mon --mkfs; mount -o remount,abort ceph-a
+            mon --check | grep 'files: FAILED: .*read-only'
+            monctl doctor | grep -A3 'read-only' | grep 'reset-failed'
+            """)
+    }
+
+    @Test func `doctor finds no fault only if the client works`() throws {
+        try expectSuccess(
+            #"""
+            mon --mkfs; mon; monctl fsid
+            monctl doctor | grep -x 'No fault found.'
+            monctl doctor -k missing | grep '^The monitors are fine.*not tested'
+            printf %s "$(< ceph.conf)" > unterminated.conf
+            monctl -c unterminated.conf doctor | grep "Ceph's programs reject"
+            printf '[global]\nmon_host = v1:127.0.0.1\nkeyring = keyring\n' > v1.conf
+            nft 'table ip wall { chain in { type filter hook input priority 0; tcp dport 3300 drop; }; }'
+            monctl -c v1.conf doctor > said || true
+            grep 'do not reply: v2:127.0.0.1:3300' said; grep 'mon_host has no msgr v2' said
+            """#)
+    }
+
+    /// `bin/hostname` stands in for the container's name and addresses.
+    @Test func `a container never settles on a loopback address, and shares no volume`() throws {
+        try expectSuccess(
+            #"""
+            export DATA=$PWD KEYRING=$PWD/keyring; rm ceph.conf; scripts=\#(Repository.root.path)/deploy/container
+            printf '#!/bin/sh\ncase $1 in -i) cat %s/named ;; -I) cat %s/present ;; esac\n' $PWD $PWD > bin/hostname
+            chmod +x bin/hostname
+            run() { echo $1 > named; echo $2 > present; rm -f out; $scripts/entrypoint &> out & within grep -q 'is new leader' out; }
+            run 127.0.1.1 10.9.0.4
+            if $scripts/healthcheck; then false; fi
+            kill $!; wait; ip address add 10.9.0.4/32 dev lo
+            run 10.9.0.4 10.9.0.4; within $scripts/healthcheck
+            cp ceph.conf before
+            MON_ADDR=10.9.0.5 $scripts/entrypoint 2>&1 | grep 'another container'; cmp before ceph.conf
+            kill $!; wait; ip address del 10.9.0.4/32 dev lo
+            run 127.0.1.1 ''
+            if $scripts/healthcheck; then false; fi
+            ip address add 10.9.0.4/32 dev lo; echo 10.9.0.4 > present
+            within $scripts/healthcheck; monctl -m 10.9.0.4 fsid
+            """#)
     }
 
     @Test func `the archive continues with a rotated key`() throws {

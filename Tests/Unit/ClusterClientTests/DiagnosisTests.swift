@@ -80,7 +80,7 @@ final class DiagnosisTests {
     private var text: String { MonitorDiagnosis(monitors, host, login: login).text }
 
     @Test func `an election is no cause, and no full quorum either`() {
-        #expect(blamed == [] && MonitorDiagnosis(monitors, host).exitStatus == 3)
+        #expect(blamed == [] && MonitorDiagnosis(monitors, host, login: login).exitStatus == 3)
     }
 
     @Test(arguments: [
@@ -175,12 +175,38 @@ final class DiagnosisTests {
         #expect(blamed == ["2 cannot_start"])
     }
 
-    @Test(arguments: [ClientLogin.refused, .unanswered])
+    @Test(arguments: [ClientLogin.refused, .unanswered, .misconfigured("no final newline"), .stranded([])])
     func `a client that cannot log in is a fault`(result: ClientLogin) {
         for index in 0..<3 { reply(index, "peon", quorum: [0, 1, 2]) }
         #expect(blamed == [])
         login = result
         #expect(blamed == ["- login_failed"])
+    }
+
+    @Test func `an untested client is no fault, and no proof that there is none`() {
+        for index in 0..<3 { reply(index, "peon", quorum: [0, 1, 2]) }
+        #expect(text.contains("No fault found."))
+        login = .untested("no key")
+        #expect(!text.contains("No fault found"))
+        #expect(MonitorDiagnosis(monitors, host, login: login).exitStatus == 0)
+    }
+
+    @Test func `renumbered hosts give one finding, whose command names all monitors`() {
+        for index in 0..<3 { stop(index, ports: .unreachable) }
+        addStore(0)
+        monitors[0].local?.checkAddress()
+        #expect(blamed == ["0 address_lost"])
+        #expect(text.contains("--move a=ADDRESS --move b=ADDRESS --move c=ADDRESS"))
+    }
+
+    @Test func `a failed start outranks a start check that passes, and gets a start command that works`() {
+        stop(2)
+        addStore(2)
+        let log = ["08:00 7f01  0 process ceph-mon, pid 7", "08:00 7f01 -1 unable to bind"]
+        monitors[2].local?.note(lastRuns: [LastRun(log, from: "the log")].compactMap(\.self))
+        #expect(blamed == ["2 cannot_start"])
+        #expect(text.contains("reset-failed"))
+        #expect(!text.contains("has passed"))
     }
 
     @Test func `a mon_host without a member of the quorum is named`() {

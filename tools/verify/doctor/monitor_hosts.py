@@ -58,21 +58,22 @@ class Hosts:
             ceph-authtool -C admin.keyring -g -n client.admin --cap mon 'allow *'
             for file in keys other-keys; do ceph-authtool -C $file -g -n mon. --cap mon 'allow *' --import-keyring admin.keyring; done
             monmaptool --create --fsid {fsid} {members} map""")
-        switch = Switch()
-        switch.create()
+        self.switch = Switch()
+        self.switch.create()
         for name in self.names:
-            self.create_host(name, switch)
+            self.create_host(name)
             self.on(name, deployment())
 
     def own_address(self, name: str) -> str:
-        return ("fd00::" if self.kind == "ipv6" else "10.9.0.") + str("abc".index(name) + 1)
+        number = int(name.removeprefix("client")) + 100 if name.startswith("client") else "abc".index(name) + 1
+        return ("fd00::" if self.kind == "ipv6" else "10.9.0.") + str(number)
 
     def addresses(self, name: str) -> str:
         host = f"[{self.own_address(name)}]" if self.kind == "ipv6" else "10.8.0.3" if (self.kind, name) == ("nat", "c") else self.own_address(name)
         return f"[v2:{host}:3300,v1:{host}:6789]"
 
-    def create_host(self, name: str, switch: Switch) -> None:
-        self.hosts[name] = switch.add_host(f"port-{name}", self.own_address(name), mtu=9000)
+    def create_host(self, name: str) -> None:
+        self.hosts[name] = self.switch.add_host(f"port-{name}", self.own_address(name), mtu=9000)
         # With segmentation offload, a bridge would pass packets of any size.
         self.on(name, f"""ip link set eth0 gso_max_segs 1
             mount -t tmpfs -o size=2G,mode=755 disk $LOCAL; mount --bind $LOCAL {self.root.path}$LOCAL; cp $SHARED/{{ceph.conf,admin.keyring}} $LOCAL""")
@@ -93,10 +94,22 @@ class Hosts:
                     raise Failure(f"no full quorum:\n{self.on(name, 'monctl doctor || tail -n 3 $LOCAL/output')}")
                 time.sleep(1)
 
+    def working_clients(self, name: str) -> list[str]:
+        """Returns the releases whose `ceph` command gets a reply on a host."""
+        prefixes = {"16.2": "", "20.2": f"chroot {self.root.path}"}
+        return [
+            release for release, prefix in prefixes.items()
+            if "health" in self.on(name, f"timeout -s KILL 25 {prefix} env -C $LOCAL /usr/bin/ceph --connect-timeout 15 status || true")
+        ]
+
     def doctor(self, name: str) -> Any:
+        """Returns doctor's report. If that says that the client works, Ceph's own must."""
         began = time.monotonic()
-        report = json.loads(self.on(name, "monctl doctor -f json || [[ $? == [23] ]]"))
+        report = json.loads(self.on(name, "cd $LOCAL; monctl doctor -f json || [[ $? == [23] ]]"))
         require(time.monotonic() - began <= 15, "doctor took more than 15 s")
+        if report["client"] == "works" and not report["findings"]:
+            working = self.working_clients(name)
+            require(len(working) == 2, f"doctor finds no fault, but only these releases of ceph work: {working}")
         return report
 
 

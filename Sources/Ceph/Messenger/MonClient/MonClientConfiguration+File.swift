@@ -13,23 +13,28 @@ extension MonClientConfiguration {
     ///   - name: the entity whose key is used, usually `client.admin`.
     ///   - cluster: the value of `$cluster` in file names.
     ///   - overrides: options that take precedence over the file's, such as those of a command line.
+    ///   - isStrict: whether to read the files and find the keyring exactly as Ceph's programs do.
     /// - Throws: ``ClusterFileError`` if the file, its monitors or the key are missing.
     package init(
         file path: String?, name: String = "client.admin", cluster: String = "ceph",
-        overrides: [(name: String, value: String)] = []
+        overrides: [(name: String, value: String)] = [], isStrict: Bool = false
     ) throws {
         guard let entity = AuthEntityName(name) else {
             throw ClusterFileError("'\(name)' is not a user name: it needs a type, as in client.admin")
         }
-        let file = try Self.read(path)
+        let file = try Self.read(path, isStrict: isStrict)
         var options = MonitorOptions(identity: .init(name: entity, cluster: cluster), isDaemon: false)
         self.init(monitors: [], name: entity, keyring: KeyRing())
         warnings = options.read(file).map { "\(path ?? ""): \($0)" }
         for (name, value) in overrides { try options.set(name, to: value, at: .cmdline) }
         policy = AuthPolicy(ownType: .client, options: options)
         try findMonitors(options, file, path)
-        try findKey(
-            options, path, isRequired: entity.type == .mon || overrides.contains { $0.name == "keyring" })
+        let isNamed = !isStrict && overrides.contains { $0.name == "keyring" }
+        try findKey(options, isStrict ? nil : path, isRequired: entity.type == .mon || isNamed)
+        // Ceph parses a keyring as a configuration file.
+        if isStrict, let keyringFile, (try? Self.read(keyringFile)) != nil {
+            _ = try Self.read(keyringFile, isStrict: true)
+        }
     }
 
     private mutating func findMonitors(_ options: MonitorOptions, _ file: ConfigFile, _ path: String?) throws
@@ -60,9 +65,13 @@ extension MonClientConfiguration {
         return options
     }
 
-    private static func read(_ path: String?) throws -> ConfigFile {
+    private static func read(_ path: String?, isStrict: Bool = false) throws -> ConfigFile {
         guard let path else { return ConfigFile() }
         let bytes = try contents(of: path)
+        if isStrict {
+            guard let file = try? ConfigFile(bytes: bytes) else { throw RejectedByCeph(path: path) }
+            return file
+        }
         do { return try ConfigFile(saved: bytes) } catch { throw ClusterFileError("\(path): \(error)") }
     }
 
@@ -135,4 +144,13 @@ extension MonClientConfiguration {
 package struct ClusterFileError: Error, CustomStringConvertible {
     package let description: String
     init(_ description: String) { self.description = description }
+}
+
+/// A file that only this project's more tolerant parser reads. The parser's error is omitted because it could reveal a key.
+package struct RejectedByCeph: Error, CustomStringConvertible {
+    let path: String
+
+    package var description: String {
+        "Ceph's programs reject \(path); save it as plain UTF-8, with unindented headings and a final newline"
+    }
 }

@@ -27,7 +27,7 @@ package enum QuorumFault: String, Sendable {
     package var advice: String {
         switch self {
         case .addressLost:
-            "if the host was renumbered, run 'monstore-tool DATA_DIRECTORY monmap --move NAME=ADDRESS'; if the address is translated (NAT), give the local address with --public-bind-addr"
+            "if the host was renumbered, run 'monstore-tool DATA_DIRECTORY monmap --move a=ADDRESS --move b=…' on each stopped monitor's store, naming all monitors; if the address is translated (NAT), give the local address with --public-bind-addr"
         case .otherCluster: "compare fsid and mon_host"
         case .storeCorrupt:
             "replace the store if the other monitors have a quorum; otherwise run 'monstore-tool recover --dry-run'"

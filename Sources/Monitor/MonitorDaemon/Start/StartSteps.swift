@@ -54,6 +54,24 @@ struct StartSteps {
             guard [.permissionDenied, .notPermitted, .readOnlyFileSystem].contains(code) else { continue }
             throw UsageError("cannot \(mode == R_OK ? "read" : "write to") \(path): \(Files.reason(code))")
         }
+        try requireWorkingFileSystem(at: database)
+        try requirePidFile(except: prepared)
+    }
+
+    /// After an error, ext4 can show the option `rw` and pass `access`, but refuse every write.
+    private func requireWorkingFileSystem(at directory: String) throws {
+        do {
+            try DiskProbe.createUnnamedFile(in: directory).close()
+        } catch let code as Errno where code == .readOnlyFileSystem || code == .ioError {
+            throw UsageError(
+                "cannot write to \(directory): \(code). A file system turns read-only after an error; "
+                    + "see dmesg, then unmount and check it")
+        } catch {
+            // Permissions and free space have checks of their own, and NFS has no unnamed files.
+        }
+    }
+
+    private func requirePidFile(except prepared: Set<String>) throws {
         let pidFile = configuration.path(.pid_file)
         let target = FileSystem.exists(pidFile) ? pidFile : FileSystem.parent(of: pidFile)
         guard !FileSystem.isDirectory(pidFile) else {

@@ -32,10 +32,13 @@ final class DiskProbe: Sendable {
         state.withLockedValue { $0 = (isRunning: false, hasFailed: hasFailed) }
     }
 
+    static func createUnnamedFile(in directory: String) throws -> FileDescriptor {
+        try FileDescriptor.open(
+            directory.cephCString, .writeOnly, options: [unnamed, .closeOnExec], permissions: .ownerReadWrite)
+    }
+
     private func sync() throws {
-        let file = try FileDescriptor.open(
-            directory.cephCString, .writeOnly, options: [Self.unnamed, .closeOnExec],
-            permissions: .ownerReadWrite)
+        let file = try Self.createUnnamedFile(in: directory)
         try file.closeAfter {
             try file.writeAll(CollectionOfOne<UInt8>(1))
             guard fdatasync(file.rawValue) == 0 else { throw Errno(rawValue: errno) }

@@ -49,7 +49,7 @@ extension Cause {
         advice: "free some space, or run 'monstore-tool DATA_DIRECTORY compact', and start the monitor")
     static let cannotStart = Cause(
         code: "cannot_start", text: "cannot start",
-        advice: "remove this obstacle if it remains, and start the monitor")
+        advice: "remove this obstacle, and start the monitor")
     static let notRunning = Cause(
         code: "not_running", text: "is not running",
         advice: "start it; if it exits again, run 'monctl doctor' on its host, and read its log")
@@ -134,8 +134,14 @@ struct QuorumFinding: Sendable {
     var monitor: Int?
     /// Replaces the sentence that the monitor and the cause would make.
     var summary: String?
+    /// Replaces the cause's general advice.
+    var ownAdvice: String?
+    var advice: String { ownAdvice ?? cause.advice }
 
-    init(_ cause: Cause, _ evidence: String, monitor: Int? = nil, summary: String? = nil) {
+    init(
+        _ cause: Cause, _ evidence: String, monitor: Int? = nil, summary: String? = nil, advice: String? = nil
+    ) {
         (self.cause, self.evidence, self.monitor, self.summary) = (cause, evidence, monitor, summary)
+        ownAdvice = advice
     }
 }

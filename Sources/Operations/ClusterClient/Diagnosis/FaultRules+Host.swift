@@ -70,17 +70,15 @@ extension FaultRules {
     /// Explains a stopped monitor whose files show no obstacle.
     private func stop(of local: LocalMonitor) -> QuorumFinding? {
         let fact = "no process has its store open"
-        switch local.lastRun {
-        case .failedToStart(let errors):
+        if let run = local.lastRuns.first(where: { $0.ending == .failedStart }) {
             return QuorumFinding(
-                .cannotStart,
-                "its files and the configuration show no obstacle now, so the cause has passed, or lies in its "
-                    + "command line or program. Its log says: \(errors)",
+                .cannotStart, "\(run.source) says: \(run.lines.joined(separator: "; "))",
                 summary: "mon.\(local.name) failed at its last start")
-        case .crashed(let line):
-            return QuorumFinding(.notRunning, "\(fact), and its log ends with a crash: \(line)")
-        case nil: return local.isKnownToBeStopped ? QuorumFinding(.notRunning, fact) : nil
         }
+        if let run = local.lastRuns.first(where: { $0.ending == .crash }) {
+            return QuorumFinding(.notRunning, "\(fact), and \(run.source) ends with a crash: \(run.lines[0])")
+        }
+        return local.isKnownToBeStopped ? QuorumFinding(.notRunning, fact) : nil
     }
 
     private func listeningFault(of monitor: ObservedMonitor, _ local: LocalMonitor) -> QuorumFinding? {

@@ -6,9 +6,9 @@ struct FaultRules: Sendable {
     let host: HostFacts
     let monitors: [ObservedMonitor]
     let cluster: ClusterView
-    private let login: ClientLogin
+    let login: ClientLogin
 
-    init(_ monitors: [ObservedMonitor], _ host: HostFacts, login: ClientLogin = .untried) {
+    init(_ monitors: [ObservedMonitor], _ host: HostFacts, login: ClientLogin) {
         (self.monitors, self.host, self.login) = (monitors, host, login)
         cluster = ClusterView(monitors, host)
     }
@@ -26,6 +26,7 @@ struct FaultRules: Sendable {
                 found.append(finding)
             }
         }
+        if let renumbered = renumbering(among: found) { return renumbered }
         if shared.isEmpty {
             found += brokenPaths(except: Set(found.compactMap(\.monitor)))
             found += [missingMajority, clientFault].compactMap(\.self)
@@ -53,6 +54,23 @@ struct FaultRules: Sendable {
             return facts
         }
         return facts + [path]
+    }
+
+    /// The findings if this host has lost a monitor's address and no quorum is seen. The probes then say nothing about the other
+    /// monitors: their addresses or the routes to them have probably changed too.
+    private func renumbering(among found: [QuorumFinding]) -> [QuorumFinding]? {
+        let local = found.filter { $0.monitor.map { monitors[$0].local != nil } ?? false }
+        guard cluster.quorum == nil, local.contains(where: { $0.cause == .addressLost }) else { return nil }
+        let moves = (cluster.monmap?.mons ?? []).map { "--move \($0.name)=ADDRESS" }.joined(separator: " ")
+        return local.map { finding in
+            guard finding.cause == .addressLost else { return finding }
+            var finding = finding
+            finding.ownAdvice =
+                "give this host its address back. If the hosts were renumbered, stop the monitors, and run this on each of "
+                + "their stores, with every monitor's present address: monstore-tool DATA_DIRECTORY monmap \(moves). "
+                + "If the address is translated (NAT), give the local address with --public-bind-addr"
+            return finding
+        }
     }
 
     /// A monitor that a newer monmap lacks is in use, as after a recovery whose retired monitors were started again.
@@ -91,10 +109,38 @@ struct FaultRules: Sendable {
             summary: "the cluster \(Cause.tooFewMonitors.text)")
     }
 
+    /// A login waits for an election, which is no fault of the client.
+    private var isStable: Bool {
+        monitors.contains { $0.earlier.status?.isInQuorum == true && $0.isInSameElectionEpoch }
+    }
+
+    /// The kinds of clients that have no address to use. Others work, so this is no fault.
+    var protocolNotes: [String] {
+        let inMonMap = cluster.monmap?.mons.flatMap(\.addresses) ?? []
+        let listed = host.client.monitors.flatMap(\.addresses)
+        let clients: [(EntityAddress.Kind, String)] = [
+            (.legacy, "msgr v1 address, which kernel clients need before Linux 5.11, or without ms_mode"),
+            (.msgr2, "msgr v2 address, which kernel clients need with ms_mode=crc or secure"),
+        ]
+        return clients.compactMap { kind, text in
+            [("the monmap", inMonMap), ("mon_host", listed)]
+                .first { _, addresses in !addresses.isEmpty && !addresses.contains { $0.kind == kind } }
+                .map { "\($0.0) has no \(text)" }
+        }
+    }
+
     /// Why `ceph` fails on this host although the monitors are not at fault.
     private var clientFault: QuorumFinding? {
+        if case .misconfigured(let reason) = login { return QuorumFinding(.loginFailed, reason) }
         if login == .refused {
             return QuorumFinding(.loginFailed, "the monitors refuse \(host.clientKeyText)")
+        }
+        if case .stranded(let addresses) = login, isStable {
+            return QuorumFinding(
+                .loginFailed,
+                "\(host.client.name) logs in through mon_host, and then turns to the monmap's addresses, which do not "
+                    + "reply: \(addresses.map(\.description).joined(separator: ", "))",
+                advice: "let this host connect to those addresses and ports")
         }
         guard login != .accepted, let quorum = cluster.quorum, !host.client.monitors.isEmpty else {
             return nil
@@ -107,8 +153,6 @@ struct FaultRules: Sendable {
                 "mon_host has \(own.joined(separator: ", ")), and the quorum is \(members.joined(separator: ", "))"
             )
         }
-        // A login waits for an election, which is no fault of the client.
-        let isStable = monitors.contains { $0.earlier.status?.isInQuorum == true && $0.isInSameElectionEpoch }
         guard login == .unanswered, isStable else { return nil }
         return QuorumFinding(
             .loginFailed, "the monitors have a quorum, but \(host.client.name) gets no reply")

@@ -15,13 +15,13 @@ package struct HostFacts: Sendable {
     private(set) var monitors: [LocalMonitor] = []
     /// Whether this host was searched for data directories. If not, an empty ``monitors`` says nothing.
     private(set) var wasSearched = false
-    /// Whether ``client`` is what `ceph` would use, with a key if it needs one.
-    private(set) var canLogIn = false
     private(set) var unresolved: [String] = []
     private(set) var unexamined: [String] = []
     private(set) var allowedDrift = 0.05
     private var file: String?
     private var cluster = "ceph"
+    private var overrides: [(name: String, value: String)] = []
+    private var cephVersion: [Int]?
 
     /// The facts that any client has.
     init(_ client: MonClientConfiguration, monitors: [LocalMonitor] = []) {
@@ -29,10 +29,11 @@ package struct HostFacts: Sendable {
     }
 
     /// Takes up to six seconds.
+    /// - Parameter cephVersion: the numbers of this host's `ceph` command; nil if there is none.
     /// - Throws: if the configuration cannot be read.
     package init(
         file: String?, name: String, cluster: String, overrides: [(name: String, value: String)],
-        startCheck: @escaping StartCheck
+        cephVersion: [Int]?, startCheck: @escaping StartCheck
     )
         async throws
     {
@@ -44,11 +45,13 @@ package struct HostFacts: Sendable {
         for (name, value) in overrides { try options.set(name, to: value, at: .cmdline) }
         self.init(MonClientConfiguration(monitors: [], name: entity, keyring: KeyRing()))
         (self.file, self.cluster, fsid) = (file, cluster, options.fsid.isZero ? nil : options.fsid)
+        self.overrides = overrides
+        self.cephVersion = cephVersion
         allowedDrift = monitorOptions("*").float(.mon_clock_drift_allowed)
         let local = Task { [self] in await readMonitors(startCheck) }
         await resolve(
             [options.string(.mon_host_override), options.string(.mon_host)].first { !$0.isEmpty } ?? "")
-        await readClient(overrides)
+        await readClient()
         wasSearched = true
         for monitor in await local.value {
             // Copies have outdated keys and monmaps.
@@ -77,23 +80,35 @@ package struct HostFacts: Sendable {
         client.monitors = results.flatMap(\.self)
     }
 
-    private mutating func readClient(_ overrides: [(name: String, value: String)]) async {
+    /// Finds the key with which the monitors are examined. ``ClientLogin`` reports a failure.
+    private mutating func readClient() async {
         let hosts = [("mon_host_override", client.monitors.map(\.description).joined(separator: ","))]
-        let result = await blocking(atMost: .seconds(1)) { [self] in
+        let found = await blocking(atMost: .seconds(1)) { [self] in
+            try? MonClientConfiguration(
+                file: file, name: "\(client.name)", cluster: cluster, overrides: overrides + hosts)
+        }
+        client = found.flatMap(\.self) ?? client
+    }
+
+    /// The configuration that this host's `ceph` command would use. Takes up to three seconds.
+    func readStrictly() async throws -> MonClientConfiguration {
+        let result = await blocking(atMost: .seconds(3)) {
             Result {
                 try MonClientConfiguration(
-                    file: file, name: "\(client.name)", cluster: cluster, overrides: overrides + hosts)
+                    file: file, name: "\(client.name)", cluster: cluster, overrides: overrides, isStrict: true
+                )
             }
         }
-        do {
-            client = try result?.get() ?? client
-            canLogIn = result != nil && client.missingKeyring == nil
-            // A monitor's host need not have a client's key.
-            if !canLogIn { unexamined.append("a login as \(client.name), whose key was not found") }
-        } catch {
-            // This user may not be the one who runs `ceph`.
-            unexamined.append("a login as \(client.name): \(error)")
+        guard let strict = try result?.get() else {
+            throw InvalidRequest("its files or the names in mon_host were not read in time")
         }
+        if let cephVersion, strict.keyring.keys[strict.name]?.key.kind == .aes256k,
+            !MonFeatures.backported(to: cephVersion).contains(.cephxAES256K)
+        {
+            throw InvalidRequest(
+                "its key has the type aes256k, which is newer than this host's 'ceph' command")
+        }
+        return strict
     }
 
     var clientKeyText: String { "the key of \(client.name)" + (client.keyringFile.map { " in \($0)" } ?? "") }
@@ -118,7 +133,10 @@ package struct HostFacts: Sendable {
                 LocalMonitor(name: name, path: path, options: monitorOptions(name))
             }
             guard let files else { return LocalMonitor(stalled: name, path: path) }
+            let logs = MonitorLogs(of: files, options: monitorOptions(name))
+            async let lastRuns = blocking(atMost: .seconds(4)) { logs.lastRuns }
             var monitor = await blocking(atMost: .seconds(4), files.withStore) ?? files.withUnreadStore()
+            monitor.note(lastRuns: await lastRuns)
             monitor.note(startFailures: await failures)
             return monitor
         }

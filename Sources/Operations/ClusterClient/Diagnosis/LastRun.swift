@@ -1,40 +1,71 @@
-import SystemSupport
-
-/// How the last run of a stopped monitor ended, by its log file. Both programs write the same kind of lines.
-enum LastRun: Equatable, Sendable {
-    /// The process logged this error before it looked for a quorum.
-    case failedToStart(String)
-    case crashed(String)
-
-    private static let tailSize = 64 << 10
-
-    /// Fails if the log cannot be read, or shows neither.
-    init?(logFile path: String) {
-        guard let status = try? FileStatus(of: path), status.isRegularFile else { return nil }
-        var tail = [UInt8](repeating: 0, count: min(status.size, Self.tailSize))
-        let offset = status.size - tail.count
-        do {
-            try tail.withUnsafeMutableBytes { try OpenFile(reading: path).read(into: $0, at: offset) }
-        } catch { return nil }
-        self.init(lines: String(cephBytes: tail).byteLines)
+/// How the last run of a monitor ended, in the words of one log. Both programs write the same kind of lines.
+struct LastRun: Equatable, Sendable {
+    enum Ending: Sendable {
+        /// The process logged an error before it looked for a quorum.
+        case failedStart
+        case crash
+        /// The process logged a signal or another error.
+        case explained
+        /// The log just stops, as after a kill or a power loss.
+        case silent
     }
 
-    init?(lines: [String]) {
-        // A crash report repeats recent lines, indented and with a counter, and ends with the crash.
-        let start = lines.lastIndex { $0.first != " " && $0.first != "-" && $0.contains("ceph-mon, pid ") }
-        let run = lines[(start ?? 0)...]
+    /// The log's name in a report.
+    let source: String
+    let ending: Ending
+    let lines: [String]
+    /// The process id, as the process saw it.
+    let process: Int32?
+
+    /// - Parameter log: the lines up to the end of that run, with any prefix from the journal or a container runtime.
+    init?(_ log: some Sequence<String>, from source: String) {
+        let log = log.filter { !$0.isEmpty }
+        let start =
+            log.lastIndex { Self.isStart($0) || $0.contains("systemd[1]: Starting ") }
+            ?? log.lastIndex { $0.contains("systemd[1]: Started ") }
+        let run = log[(start ?? 0)...]
+        let (ending, own) = Self.ending(of: run.filter { !$0.contains("systemd[1]: ") })
+        let verdicts = run.filter { line in
+            line.contains("systemd[1]: ") && Self.verdictsOfSystemd.contains { line.contains($0) }
+        }
+        guard !own.isEmpty || !verdicts.isEmpty else { return nil }
+        self.source = source
+        self.ending = ending
+        lines = (own + verdicts.suffix(3)).map { String($0.prefix(400)) }
+        process = run.lazy.compactMap { $0.firstMatch(of: /ceph-mon(?:, pid |\[)(\d+)/) }.first.flatMap {
+            Int32($0.1)
+        }
+    }
+
+    init(line: String, from source: String) {
+        self.source = source
+        ending = .explained
+        lines = [String(line.prefix(400))]
+        process = nil
+    }
+
+    private static let verdictsOfSystemd = [
+        "Stopping ", "Main process exited", "Control process exited", "OOM killer", "repeated too quickly",
+    ]
+
+    /// A crash report repeats recent lines, each after a counter such as `-17> `.
+    static func isStart(_ line: String) -> Bool { line.contains("ceph-mon, pid ") && !line.contains(/\d>\s/) }
+
+    private static func ending(of run: [String]) -> (Ending, [String]) {
         if let crash = run.first(where: {
             $0.contains("FAILED ceph_assert") || $0.contains("*** Caught signal")
         }) {
-            self = .crashed(String(crash.prefix(300)))
-            return
+            return (.crash, [crash])
         }
+        // An error that many lines have followed has not ended the run.
+        let errors = run.suffix(20).filter { $0.contains(/\s[0-9a-f]+ +-1\s/) }.suffix(2)
+        guard let last = errors.last else { return (.silent, run.suffix(2)) }
         let states = ["(probing)", "(synchronizing)", "(electing)", "(leader)", "(peon)"]
-        guard start != nil, !run.contains(where: { line in states.contains { line.contains($0) } }) else {
-            return nil
+        let isStarting =
+            run.contains(where: isStart) && !run.contains { line in states.contains { line.contains($0) } }
+        guard isStarting, !last.lowercased().contains("signal") else {
+            return (.explained, errors + run.suffix(1).filter { $0 != last })
         }
-        let errors = run.filter { $0.split(separator: " ", maxSplits: 3).dropFirst(2).first == "-1" }
-        guard let last = errors.last, !last.lowercased().contains("signal") else { return nil }
-        self = .failedToStart(errors.suffix(2).map { $0.prefix(300) }.joined(separator: "; "))
+        return (.failedStart, Array(errors))
     }
 }

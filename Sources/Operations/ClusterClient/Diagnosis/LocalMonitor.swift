@@ -33,7 +33,8 @@ struct LocalMonitor: Sendable {
     private(set) var faults: [QuorumFinding] = []
     /// The failures of the start check.
     private(set) var obstacles: [QuorumFinding] = []
-    private(set) var lastRun: LastRun?
+    /// Empty unless the monitor is stopped, or has just restarted.
+    private(set) var lastRuns: [LastRun] = []
     private(set) var unexamined: [String] = []
 
     var isRunning: Bool { holder != nil }
@@ -63,7 +64,7 @@ struct LocalMonitor: Sendable {
                 try? KeyRing(bytes: ByteBuffer(bytes: $0))
             }?.keys[AuthEntityName(.mon)]?.key
         do {
-            try findProcess(options)
+            try findProcess()
             checkLocation()
             try checkFiles(options)
         } catch {
@@ -79,11 +80,14 @@ struct LocalMonitor: Sendable {
     func withStore() -> LocalMonitor {
         var monitor = self
         do { if isKnownToBeStopped || isRunning { try monitor.readStore() } } catch { monitor.note(error) }
-        if !isTranslated, let lost = monitor.addresses.first(where: { !PortProbe($0).isLocal }) {
-            let evidence = "its monmap has \(lost.socket.hostDescription), but no interface of this host does"
-            monitor.faults.append(QuorumFinding(.addressLost, evidence))
-        }
+        monitor.checkAddress()
         return monitor
+    }
+
+    mutating func checkAddress() {
+        guard !isTranslated, let lost = addresses.first(where: { !PortProbe($0).isLocal }) else { return }
+        let evidence = "its monmap has \(lost.socket.hostDescription), but no interface of this host does"
+        faults.append(QuorumFinding(.addressLost, evidence))
     }
 
     /// The same monitor, after ``withStore()`` has not ended in time.
@@ -102,6 +106,13 @@ struct LocalMonitor: Sendable {
         }
     }
 
+    /// - Parameter lastRuns: nil if the logs were not read in time.
+    mutating func note(lastRuns: [LastRun]?) {
+        self.lastRuns = lastRuns ?? []
+        guard lastRuns == nil || isKnownToBeStopped && self.lastRuns.isEmpty else { return }
+        unexamined.append("how the last run of mon.\(name) ended: no log of it could be read")
+    }
+
     /// - Parameter startFailures: nil if the check has not ended in time.
     mutating func note(startFailures: [(step: String, failure: String)]?) {
         // Another user's failures say nothing about the monitor.
@@ -118,13 +129,12 @@ struct LocalMonitor: Sendable {
             .map { QuorumFinding($0.step == "key" ? .wrongKey : .cannotStart, $0.failure) }
     }
 
-    private mutating func findProcess(_ options: MonitorOptions) throws {
+    private mutating func findProcess() throws {
         try FileSystem.requireAccess(toDirectory: path)
         holder = try StoreHolder.find(of: "\(path)/store.db")
         isKnownToBeStopped = holder == nil
         sockets = holder.flatMap { ListeningSockets.of(process: $0.processID) }
         isStuckInSync = holder.map { StuckSync.isSeen(in: $0.processID) } ?? false
-        if holder == nil { lastRun = LastRun(logFile: options.expand(options.string(.log_file))) }
     }
 
     private mutating func checkLocation() {

@@ -13,11 +13,11 @@ package struct MonitorDiagnosis: Sendable {
 
     /// - Parameter isThorough: whether to take up to eight seconds instead of four, and to examine keys, clocks and rates.
     package init(_ host: HostFacts, isThorough: Bool) async {
-        async let login = isThorough && host.canLogIn ? ClientLogin(host.client) : .untried
+        async let login = isThorough ? ClientLogin(on: host) : .untested("it is the caller")
         self.init(await MonitorSurvey(host, isThorough: isThorough).monitors, host, login: await login)
     }
 
-    init(_ monitors: [ObservedMonitor], _ host: HostFacts, login: ClientLogin = .untried) {
+    init(_ monitors: [ObservedMonitor], _ host: HostFacts, login: ClientLogin) {
         (self.host, rules) = (host, FaultRules(monitors, host, login: login))
         findings = rules.findings
     }
@@ -29,18 +29,31 @@ package struct MonitorDiagnosis: Sendable {
             guard let monitor = finding.monitor.map({ rules.monitors[$0] }) else { return false }
             return !cluster.isMember(monitor) && monitor.local?.isRunning == false
         }
-        return isHarmless && cluster.hasFullQuorum ? 0 : findings.isEmpty ? 3 : 2
+        let hasClientFailed = rules.login != .accepted && untestedClient == nil
+        return isHarmless && cluster.hasFullQuorum && !hasClientFailed ? 0 : findings.isEmpty ? 3 : 2
+    }
+
+    private var untestedClient: String? {
+        if case .untested(let reason) = rules.login { reason } else { nil }
+    }
+
+    private var verdict: String {
+        guard exitStatus == 0 else {
+            return
+                "No cause found. An election may be in progress; if this lasts, run 'monctl doctor' as root on each monitor's host."
+        }
+        return untestedClient.map { "The monitors are fine. This host's client was not tested: \($0)" }
+            ?? "No fault found."
     }
 
     package var text: String {
-        let none =
-            exitStatus == 0
-            ? "No fault found."
-            : "No cause found. An election may be in progress; if this lasts, run 'monctl doctor' as root on each monitor's host."
-        let sections =
-            [monitorLines] + (findings.isEmpty ? [[none]] : findings.indices.map(lines(ofFinding:))) + [
-                ["Not examined:"] + unexamined.map { "  \($0)" }
-            ]
+        let causes = findings.isEmpty ? [[verdict]] : findings.indices.map(lines(ofFinding:))
+        let notes = [
+            rules.protocolNotes.map { "Note: \($0)" }, ["Not examined:"] + unexamined.map { "  \($0)" },
+        ]
+        let sections = ([monitorLines] + causes + rules.monitors.map(lastRunLines) + notes).filter {
+            !$0.isEmpty
+        }
         return sections.map { $0.map { Escape.terminal($0.onOneLine) + "\n" }.joined() }.joined(
             separator: "\n")
     }
@@ -54,6 +67,15 @@ package struct MonitorDiagnosis: Sendable {
         rules.monitors.enumerated().map { index, monitor in
             "\(monitor.name.map { "mon.\($0) " } ?? "")\(monitor.addresses.first?.description ?? "-"): \(state(of: index))"
         }
+    }
+
+    private func lastRunLines(of monitor: ObservedMonitor) -> [String] {
+        guard let runs = monitor.local?.lastRuns, !runs.isEmpty else { return [] }
+        let state =
+            monitor.local?.isRunning == true
+            ? "has just restarted. Its previous run" : "is stopped. Its last run"
+        return ["\(monitor.title) \(state) ended like this:"]
+            + runs.flatMap { run in ["  from \(run.source):"] + run.lines.map { "    \($0)" } }
     }
 
     private func state(of index: Int) -> String {
@@ -80,9 +102,19 @@ package struct MonitorDiagnosis: Sendable {
         let finding = findings[index]
         return [
             "\(index == 0 ? "Most likely cause" : "Also"): \(headline(finding))",
-            "  evidence: \(finding.evidence)", "  next: \(finding.cause.advice)",
+            "  evidence: \(finding.evidence)", "  next: \(finding.advice)",
         ]
             + (fix(for: finding).map { ["  fix, as root on \($0.host):", "    \($0.command)"] } ?? [])
+            + (laterStart(for: finding).map { ["  afterwards, start it with:", "    \($0)"] } ?? [])
+    }
+
+    /// The command that starts a monitor once the operator has removed its obstacle. After failed starts, systemd refuses a plain start.
+    private func laterStart(for finding: QuorumFinding) -> String? {
+        guard [.cannotStart, .diskFull, .storeMoved, .addressLost].contains(finding.cause),
+            let monitor = finding.monitor.map({ rules.monitors[$0] }), cluster.isMember(monitor),
+            let local = monitor.local, !local.isRunning
+        else { return nil }
+        return host.deployment?.command(to: "start", local.name, fsid: cluster.fsid ?? "FSID")
     }
 
     /// The command that fixes a fault, if one does without knowledge that this host lacks.
@@ -126,7 +158,7 @@ package struct MonitorDiagnosis: Sendable {
             let names = rules.monitors.filter { !cluster.isFormer($0) && isMissing($0) }.map(\.title)
             return names.isEmpty ? [] : ["\(what) of \(names.joined(separator: ", "))\(advice)"]
         }
-        return host.unexamined
+        return host.unexamined + (untestedClient.map { ["a login as \(host.client.name): \($0)"] } ?? [])
             + part("the files and outgoing connections", "; run 'monctl doctor' there") { $0.local == nil }
             + part("the mon. key", rules.hasClusterKey ? "" : "; that needs the cluster's mon. key") {
                 $0.acceptsKey == nil
@@ -134,7 +166,7 @@ package struct MonitorDiagnosis: Sendable {
             + part("the clock", "") { $0.report.clockOffset == nil }
             + part("the release", "") { $0.report.release == nil }
             + part("the disk's speed", "") { $0.report.syncTime(since: $0.earlier) == nil } + [
-                "the journal, the logs of running monitors, and connections to this host"
+                "the logs of running monitors, and connections to this host"
             ]
     }
 }
@@ -153,12 +185,18 @@ extension MonitorDiagnosis: CephDumpable {
                         $0.bool("in_quorum", cluster.isInQuorum(monitor))
                     }
                     $0.bool("authenticated", monitor.report.isAuthenticated)
+                    $0.array("last_run") { list in
+                        for run in monitor.local?.lastRuns ?? [] { list.dump("log", run) }
+                    }
                 }
             }
         }
         formatter.array("findings") { list in
             for finding in findings { list.object("finding") { dump(finding, to: &$0) } }
         }
+        formatter.string(
+            "client", rules.login == .accepted ? "works" : untestedClient == nil ? "fails" : "not_tested")
+        formatter.strings("notes", each: "note", rules.protocolNotes)
         formatter.strings("not_examined", each: "part", unexamined)
     }
 
@@ -171,11 +209,19 @@ extension MonitorDiagnosis: CephDumpable {
         }
         formatter.string("summary", headline(finding))
         formatter.string("evidence", finding.evidence)
-        formatter.string("advice", finding.cause.advice)
+        formatter.string("advice", finding.advice)
+        if let start = laterStart(for: finding) { formatter.string("start", start) }
         guard let (host, command) = fix(for: finding) else { return formatter.null("fix") }
         formatter.object("fix") {
             $0.string("host", host)
             $0.string("command", command)
         }
+    }
+}
+
+extension LastRun: CephDumpable {
+    func dump(to formatter: inout CephFormatter) {
+        formatter.string("source", source)
+        formatter.strings("lines", each: "line", lines)
     }
 }
