@@ -20,6 +20,9 @@ import Testing
             given.removeLast(Int.random(in: 0..<given.count - 1, using: &life.random))
             let label = "seed \(seed): \(life.story); given \(given.map(\.source.name))"
             try Verdicts(given: given, label: label).check()
+            var syncing = given
+            try syncing[0].interruptSync(using: &life.random)
+            try Verdicts(given: syncing, label: "\(label), the first in a sync").check()
             try given[0].loseSector(in: directory.path, using: &life.random)
             let loss = "\(label), the first with \(given[0].source.gaps)"
             try Verdicts(given: given, label: loss).check()
@@ -54,6 +57,27 @@ import Testing
             try Rescue(inputs).services.first { $0.kind.service == StorePrefix.keyValues }?.source == "newer")
     }
 
+    @Test(arguments: [false, true], [0, 1] as [UInt64])
+    func `an unfinished sync costs no config-key`(isFirst: Bool, laterChanges: UInt64) throws {
+        let intact = try #require(try ClusterLife(seed: 1).leftovers.last).store
+        var change = StoreTransaction()
+        for key in ["device", "dm-crypt/osd/u/luks"] {
+            change.put(StorePrefix.configKeys, key, .init(string: "v"))
+        }
+        try intact.apply(change)
+        let syncing = try intact.syncing(upTo: "device")
+        var later = StoreTransaction()
+        let version = try #require(try intact.version(.lastCommitted(StorePrefix.keyValues)))
+        later.put(.lastCommitted(StorePrefix.keyValues), version: version + laterChanges)
+        try syncing.apply(later)
+        var inputs = Rescue.Inputs()
+        inputs.members = [("a", nil)]
+        inputs.old = [try StoreSource(name: "intact", intact), try StoreSource(name: "syncing", syncing)]
+        if isFirst { inputs.old.reverse() }
+        try inputs.chooseHistory()
+        #expect(try Rescue(inputs).diskKeys == ["u"])
+    }
+
     /// A hole in a write-ahead log can hide any key.
     @Test(arguments: [false, true])
     func `an intact store has precedence over a corrupt one with the same commits`(isIntactFirst: Bool) throws
@@ -69,6 +93,23 @@ import Testing
         #expect(StoreRanking(inputs.old) { $0 }.entries.first?.source.name == "intact")
         try inputs.chooseHistory()
         #expect(try Set(Rescue(inputs).services.map(\.source)) == ["intact"])
+    }
+}
+
+extension MemoryStore {
+    /// The store of a monitor that has copied this one up to a config-key.
+    fileprivate func syncing(upTo configKey: String) throws -> MemoryStore {
+        let end = StoreKey(StorePrefix.configKeys, configKey)
+        var copied = StoreTransaction()
+        try forEach { prefix, key, value in
+            let name = StoreKey(String(cephBytes: prefix), String(cephBytes: key))
+            if !StoreKey.precedes(end, name) { copied.put(name, .init(bytes: value)) }
+            return true
+        }
+        copied.put(.inSync, version: 1)
+        let store = MemoryStore()
+        try store.apply(copied)
+        return store
     }
 }
 
@@ -96,6 +137,13 @@ private struct Given {
         let copy = try SalvagedCopy(of: database, at: "\(directory)/copy")
         source = try StoreSource(name: source.name, copy.store, gaps: copy.gaps, mayBeOld: copy.mayBeOld)
         salvaged = copy
+        isIntact = false
+    }
+
+    /// A sync copies in key order. This one stops among the config-keys, whose loss no counter shows.
+    mutating func interruptSync(using random: inout some RandomNumberGenerator) throws {
+        let last = try #require(source.keys(of: StorePrefix.configKeys).randomElement(using: &random))
+        source = try StoreSource(name: source.name, truth.store.syncing(upTo: last))
         isIntact = false
     }
 

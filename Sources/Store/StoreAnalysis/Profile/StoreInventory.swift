@@ -51,11 +51,15 @@ package struct StoreInventory {
         return Escape.line(items.prefix(20).joined(separator: ", ")) + rest
     }
 
+    /// A short list must have the keys of encrypted disks. Managers write many config-keys, which would hide the rest.
+    private static func priority(of item: String) -> Int {
+        item.hasPrefix("config-key dm-crypt/") ? 0 : item.hasPrefix("config-key") ? 2 : 1
+    }
+
     /// The things that `other` lacks, followed by those that it has in another state.
     package func items(notIn other: StoreInventory) -> [String] {
         let names = items.filter { other.items[$0.key] != $0.value }.keys.sorted { left, right in
-            // Managers write many config-keys, which would hide the rest.
-            (left.hasPrefix("config-key") ? 1 : 0, left) < (right.hasPrefix("config-key") ? 1 : 0, right)
+            (Self.priority(of: left), left) < (Self.priority(of: right), right)
         }
         return names.filter { other.items[$0] == nil }
             + names.filter { other.items[$0] != nil }.map { "another \($0)" }

@@ -120,7 +120,7 @@ package struct StoreLineage {
 
     /// Whether the service's newest version may be lost.
     private func mayLack(_ service: String) -> Bool {
-        profile.hasUnfinishedSync || newest(service) == 0 || source.mayHide(.lastCommitted(service))
+        newest(service) == 0 || source.mayHide(.lastCommitted(service))
             || source.mayHide(StoreKey(service, "\(newest(service) &+ 1)"))
             || source.isCorrupt && source.version(.lastCommitted(service)) ?? 0 > newest(service)
     }

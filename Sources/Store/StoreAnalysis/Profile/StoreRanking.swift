@@ -39,7 +39,7 @@ package struct StoreRanking {
             if profile.monMap == nil { faults.append("no readable monmap") }
             if profile.osdMap == nil { faults.append("no readable OSD map") }
             if profile.lastCommitted == 0 { faults.append("no Paxos log") }
-            if source.isCorrupt {
+            if source.needsRepair || source.isCorrupt && !profile.hasUnfinishedSync {
                 let parts = source.gaps.count == 1 ? "part" : "parts"
                 let kind = source.needsRepair ? "corrupt \(parts)" : "\(parts) lost in a repair"
                 faults.append("\(source.gaps.count) \(kind)")

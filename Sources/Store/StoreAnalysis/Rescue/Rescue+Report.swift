@@ -299,7 +299,8 @@ extension Rescue {
             return RescueLoss(
                 what: "changes after \(time) to the state taken from \(source.name)",
                 meaning: (isOld(source)
-                    ? "OSDs have seen newer maps than that store, so" : "if monitors ran after that time,")
+                    ? "another source has newer OSD maps than that store, so"
+                    : "if monitors ran after that time,")
                     + " check \(parts.joined(separator: ", "))"
                     + (hasFilesystems
                         ? ". If max_mds has changed since, start no MDS, and follow Ceph's 'CephFS disaster recovery'"

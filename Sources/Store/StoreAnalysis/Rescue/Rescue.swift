@@ -179,7 +179,7 @@ package struct Rescue {
         ).findings
     }
 
-    /// Whether OSDs have seen newer maps than a store has.
+    /// Whether another source has newer OSD maps than a store.
     func isOld(_ source: StoreSource) -> Bool {
         (OSDMapSource.newestMap(in: source)?.epoch ?? 0) < osdMap.epoch
     }

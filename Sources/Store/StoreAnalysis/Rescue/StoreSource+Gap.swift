@@ -17,6 +17,15 @@ extension StoreSource {
 }
 
 extension StoreSource.Gap {
+    /// The part that an unfinished sync may lack. A sync copies in key order, and only config-keys have no counter that shows
+    /// whether all have arrived.
+    static func ofSync(lastConfigKey: String?) -> Self {
+        Self(
+            reason: "not yet copied by a sync",
+            after: lastConfigKey.map { StoreKey(StorePrefix.configKeys, $0) },
+            before: nil)
+    }
+
     /// Whether a key may have been in the lost part. A table sorts a key's newer values first, so `before` is included.
     func mayHide(_ key: StoreKey) -> Bool {
         guard keys.isEmpty else { return keys.contains(key) }

@@ -7,7 +7,7 @@ import NIOCore
 package final class StoreSource {
     /// The store's path, as shown in reports.
     package let name: String
-    /// The parts that are unreadable, or that were when the store was repaired.
+    /// The parts that are unreadable, that were when the store was repaired, or that a sync has not copied yet.
     package let gaps: [Gap]
     /// Whether files are corrupt now.
     let needsRepair: Bool
@@ -28,12 +28,17 @@ package final class StoreSource {
         mayBeOld: @escaping (StoreKey) -> Bool = { _ in false }
     ) throws {
         (self.name, self.reader, self.mayBeOld) = (name, reader, mayBeOld)
-        self.gaps = try gaps + RepairDoubts.recorded(in: reader)
-        needsRepair = !gaps.isEmpty
+        var keys: [String: [String]] = [:]
         try reader.forEach { prefix, key, _ in
-            keysByPrefix[String(cephBytes: prefix), default: []].append(String(cephBytes: key))
+            keys[String(cephBytes: prefix), default: []].append(String(cephBytes: key))
             return true
         }
+        keysByPrefix = keys
+        let unsynced = try reader.value(of: .inSync).map { _ in
+            Gap.ofSync(lastConfigKey: keys[StorePrefix.configKeys]?.last)
+        }
+        self.gaps = try gaps + RepairDoubts.recorded(in: reader) + [unsynced].compactMap(\.self)
+        needsRepair = !gaps.isEmpty
         if !gaps.isEmpty { try indexLog() }
     }
 
