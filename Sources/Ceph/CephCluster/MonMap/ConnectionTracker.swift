@@ -125,6 +125,9 @@ public struct ConnectionTracker: Hashable, Sendable {
         return reports.last.map { Int($0.key) < monitorCount } ?? true
     }
 
+    /// Forgets the reports of this rank and all higher ones.
+    package mutating func dropReports(fromRank first: Int) { reports.removeAll { Int($0.key) >= first } }
+
     /// Forgets all reports.
     public mutating func reset() {
         reports.removeAll()

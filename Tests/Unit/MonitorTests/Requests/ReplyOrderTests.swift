@@ -1,6 +1,8 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
+import MonitorStore
 import Testing
 
 @testable import Consensus
@@ -31,6 +33,20 @@ import Testing
         let received = quorum.sent.dropFirst(earlier).map(\.message.body)
         #expect(received.map { $0 is MMonCommandAck } == [false, true])
         #expect((received.last as? MMonCommandAck)?.result == 0)
+    }
+
+    @Test(arguments: [
+        (StorePrefix.configKeys, false), (StorePrefix.config, true), (StorePrefix.osdMap, true),
+    ])
+    func `only a change of config-keys cannot update a client that does not follow them`(
+        prefix: String, mayUpdate: Bool
+    ) throws {
+        let quorum = try SteppedQuorum(settings: [:])
+        let session = quorum.connect(EntityName(.client, 9), at: EntityAddressVector(), to: 1)
+        var value = StoreTransaction()
+        value.put(.lastCommitted(StorePrefix.keyValues), version: 1)
+        value.put(StoreKey(prefix, "k"), version: 1)
+        #expect(quorum.monitors[1].services.audience(of: value)(session) == mayUpdate)
     }
 
     @Test(arguments: [0, 1])
