@@ -42,6 +42,7 @@ package final class DaemonEnvironment: Environment {
     private let dataDirectory: String
     private let isSynced: Bool
     private var writer: StoreWriter?
+    private lazy var liveDataSize = LiveDataSize(database: RepairFiles(directory: dataDirectory).database)
     private lazy var diskProbe = DiskProbe(directory: database.path)
     /// Writes the small files of the data directory in order, so that a slow sync does not block the loop.
     private let fileWriter = DispatchQueue(label: "file-writer")
@@ -193,7 +194,17 @@ package final class DaemonEnvironment: Environment {
 
     package var store: any KeyValueReader { database }
     package var storeForCopies: any KeyValueReader { unguardedStore?() ?? database }
-    package var repairObstacle: String? { SelfRepair.obstacle(in: RepairFiles(directory: dataDirectory)) }
+    package func repairObstacle(for change: StoreChange) -> RepairObstacle? {
+        var isMeasuring = false
+        let reason = SelfRepair.obstacle(in: RepairFiles(directory: dataDirectory)) {
+            // A store that differs from the majority's says nothing about the size of theirs.
+            guard change == .partlyUnreadable else { return .max }
+            let bytes = liveDataSize.poll()
+            isMeasuring = bytes == nil
+            return bytes ?? .max
+        }
+        return reason.map { isMeasuring ? .measuring : .lasting($0) }
+    }
 
     package func submit(
         _ transaction: StoreTransaction, sync: Bool, completion: @escaping (StoreError?) -> Void

@@ -29,6 +29,23 @@ struct BadBlockTests {
         try FileCorruption(.flippedBit, of: table, at: offset).apply()
     }
 
+    @Test func `a monitor that cannot repair itself still starts on the block`() async throws {
+        let fsid = UUID().uuidString.lowercased()
+        let cluster = try OwnCluster(["a", "b"], options: "paxos_min = 100", fsid: fsid)
+        try cluster.waitForQuorum()
+        let ledger = try KeyLedger(of: cluster, fsid: fsid)
+        try #require(await ledger.write((0..<30).map { "before/\($0)" }, via: "a") == 30)
+        let value = try setKey("old", in: cluster)
+        for _ in 0..<8 { _ = try setKey("old", in: cluster) }
+        try corrupt(value, in: cluster)
+        cluster.stop("b")
+        try cluster.start("b")
+        try cluster.waitForQuorum()
+        #expect(cluster.log("b").contains("the store is corrupt"))
+        _ = try setKey("later", in: cluster)
+        try await ledger.verify(via: "b", of: cluster, "after the start")
+    }
+
     @Test(arguments: ["leveldb", "rocksdb"])
     func `a compaction that meets the block stops no commit, and the repair waits for the third monitor`(
         engine: String

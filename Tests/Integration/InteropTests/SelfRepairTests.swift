@@ -208,7 +208,7 @@ struct SelfRepairTests {
         }
     }
 
-    @Test func `without a quorum or with the option off nothing changes, and --force-sync still repairs`()
+    @Test func `without a quorum or with the option off no store is replaced, and --force-sync still repairs`()
         async throws
     {
         let (cluster, ledger) = try await makeCluster(engine: "rocksdb")
@@ -216,12 +216,13 @@ struct SelfRepairTests {
         try cluster.wait(["fsid"]) { _ in access("\(cluster.dataDirectory("c"))/self_repair_off", F_OK) == 0 }
         for name in ["b", "c"] { cluster.stop(name) }
         try corruptTables(of: "c", cluster)
-        let before = try FileState.all(below: "\(cluster.dataDirectory("c"))/store.db")
 
         try cluster.start("c")
         #expect(cluster.exitStatus("c", limit: 60) == 1)
         #expect(try cluster.errorOutput("c").contains("mon_self_repair is off"))
+        #expect(try cluster.corruptStores("c").isEmpty)
 
+        let before = try FileState.all(below: "\(cluster.dataDirectory("c"))/store.db")
         try cluster.start("c", "--force-sync", "--yes-i-really-mean-it")
         try waitUntil("mon.c replies") { cluster.status("c") != nil }
         sleep(1)

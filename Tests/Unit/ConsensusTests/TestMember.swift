@@ -21,6 +21,10 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
     /// Why the member has asked to be restarted.
     private(set) var storeChange: StoreChange?
     var repairObstacle: String?
+
+    func repairObstacle(for change: StoreChange) -> RepairObstacle? {
+        repairObstacle.map(RepairObstacle.lasting)
+    }
     /// Whether the test expects the member to stop itself.
     var mayFail = false
     private(set) var failures: [String] = []

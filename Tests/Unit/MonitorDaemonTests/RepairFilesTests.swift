@@ -42,6 +42,15 @@ import Testing
         #expect(try String(contentsOfFile: path, encoding: .utf8) == "\(engine.rawValue)\n")
     }
 
+    @Test func `a copy is sized by the live keys and values, not by the files`() throws {
+        var transaction = StoreTransaction()
+        for _ in 0..<100 { transaction.put(StoreKey("p", "k"), .init(repeating: 7, count: 1000)) }
+        var options = StoreOptions()
+        options.createIfMissing = true
+        try StoreEngine.leveldb.open(files.database, options: options).apply(transaction)
+        #expect(LiveDataSize(database: files.database).measure() == 1003)
+    }
+
     @Test(arguments: [(9, false), (19, false), (21, true)])
     func `a repair needs space for the copy, its compactions and a reserve`(free: Int, fits: Bool) {
         var stats = DataStats()

@@ -1,3 +1,10 @@
+/// The reason why a store cannot be replaced now.
+package enum RepairObstacle {
+    /// The size of a copy is not known yet.
+    case measuring
+    case lasting(String)
+}
+
 /// Replaces a store that the monitor can still run on, once the quorum permits it.
 final class PlannedRepair: MemberComponent {
     /// The pause after a repair that found no intact provider.
@@ -25,13 +32,12 @@ final class PlannedRepair: MemberComponent {
     func postpone() { (wanted, notBefore) = (.partlyUnreadable, environment.monotonicTime + Self.retryDelay) }
 
     func tick() {
-        guard wanted != nil, member.isInQuorum, environment.monotonicTime >= notBefore,
+        guard let change = wanted, member.isInQuorum, environment.monotonicTime >= notBefore,
             member.tunables.selfRepair
         else { return }
-        if let obstacle = environment.repairObstacle {
-            if !hasReportedObstacle {
-                member.clusterLog(.error, "mon.\(member.name) cannot replace its store: \(obstacle)")
-            }
+        if let obstacle = environment.repairObstacle(for: change) {
+            guard case .lasting(let reason) = obstacle, !hasReportedObstacle else { return }
+            member.clusterLog(.error, "mon.\(member.name) cannot replace its store: \(reason)")
             hasReportedObstacle = true
             return
         }

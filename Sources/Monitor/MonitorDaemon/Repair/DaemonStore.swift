@@ -59,7 +59,7 @@ final class DaemonStore {
         do {
             return (try open(configuration, files, tableTime: tableTime, log), nil)
         } catch let error as StoreVerification.BadTable
-            where !configuration.commandLine.forceSync && SelfRepair.isPossible(configuration, files)
+            where !configuration.commandLine.forceSync
         {
             // An engine may refuse to open a store with that table.
             guard let store = try? open(configuration, files, tableTime: .zero, log) else { throw error }

@@ -24,7 +24,7 @@ final class SelfRepair {
     init(of configuration: DaemonConfiguration, cause: String, canGoBack: Bool) throws {
         self.canGoBack = canGoBack
         let files = RepairFiles(directory: configuration.dataDirectory)
-        let monmap = try Self.monMap(for: configuration, files) { obstacle in
+        let monmap = try Self.monMap(for: configuration, files, canGoBack: canGoBack) { obstacle in
             UsageError(
                 "the store in \(files.directory) is corrupt: \(cause). Self-repair is not possible: \(obstacle). "
                     + "Nothing was changed; \(Self.advice(files))")
@@ -41,11 +41,12 @@ final class SelfRepair {
     }
 
     static func isPossible(_ configuration: DaemonConfiguration, _ files: RepairFiles) -> Bool {
-        (try? monMap(for: configuration, files) { UsageError($0) }) != nil
+        (try? monMap(for: configuration, files, canGoBack: false) { UsageError($0) }) != nil
     }
 
     private static func monMap(
-        for configuration: DaemonConfiguration, _ files: RepairFiles, refusal: (String) -> UsageError
+        for configuration: DaemonConfiguration, _ files: RepairFiles, canGoBack: Bool,
+        refusal: (String) -> UsageError
     ) throws -> MonMap {
         let options = configuration.options
         let isEnabled =
@@ -53,7 +54,9 @@ final class SelfRepair {
         guard isEnabled || configuration.commandLine.forceSync else {
             throw refusal("mon_self_repair is off")
         }
-        if let obstacle = obstacle(in: files) { throw refusal(obstacle) }
+        // A monitor that cannot run on its store may have lost data, so only its files show how large a copy will be.
+        let liveBytes = { canGoBack ? LiveDataSize(database: files.database).measure() : .max }
+        if let obstacle = obstacle(in: files, liveBytes: liveBytes) { throw refusal(obstacle) }
         guard let monmap = files.monMap() else { throw refusal("no monmap can be read") }
         guard monmap.count > monmap.majority else {
             throw refusal("it needs a quorum of other monitors, and the monmap has only \(monmap.count)")
@@ -62,7 +65,8 @@ final class SelfRepair {
     }
 
     /// Why the disk cannot take another copy; nil if it can.
-    static func obstacle(in files: RepairFiles) -> String? {
+    /// - Parameter liveBytes: called only if a copy as large as the store's files would not fit.
+    static func obstacle(in files: RepairFiles, liveBytes: () -> UInt64) -> String? {
         guard files.keptStores.count < mostKeptStores else {
             return "the store was replaced \(mostKeptStores) times already; check the disk, then remove "
                 + files.keptStores.joined(separator: ", ")
@@ -74,6 +78,8 @@ final class SelfRepair {
             stats.bytesAvailable = space.free
         }
         stats.bytesAvailable &+= files.incomingSize
+        guard lackOfSpace(stats, in: files.directory) != nil else { return nil }
+        stats.storeStats.bytesTotal = min(stats.storeStats.bytesTotal, liveBytes())
         return lackOfSpace(stats, in: files.directory)
     }
 
