@@ -45,9 +45,9 @@ extension Elector {
         pinger.contacts.insert(sender)
         guard let scores = decodedTracker(scores) else { return }
         if isCandidate { tracker.yield(to: scores) } else { tracker.receive(scores) }
-        // A report under a removed rank never expires, and aborts ceph-mon 20.2 after a switch back. Heartbeats in a full
-        // quorum show that no member is a ceph-mon, whose totals would have to match.
-        guard member.quorum.count == member.monmap.count, member.quorumState.terms.mode == .heartbeats else {
+        // A report under a removed rank never expires, and aborts ceph-mon 20.2 after a switch back. A full quorum
+        // without leases has no ceph-mon, whose totals would have to match.
+        guard member.quorum.count == member.monmap.count, !member.mode.usesLeases else {
             return
         }
         tracker.dropReports(fromRank: member.monmap.count)
