@@ -99,7 +99,8 @@ struct RealHostTests {
             install_ceph 18.2.7; mon --mkfs; mon; monctl osd set noout
             rm bin/ceph-mon; install_client 20.2.4
             mon --check | grep 'way back: not checked'
-            restart; within logs 'no ceph-mon is installed there.*ceph mon feature set tentacle'
+            restart; within logs 'no ceph-mon is installed there.*install the new ceph-mon package'
+            if logs 'feature set'; then false; fi
             monctl mon dump | grep '(reef)'
             monctl mon feature set tentacle --yes-i-really-mean-it
             within sh -c 'monctl mon dump | grep "(tentacle)"'
@@ -122,6 +123,8 @@ struct RealHostTests {
             mon --mkfs; mon; monctl fsid
             monctl doctor | grep -x 'No fault found.'
             monctl doctor -k missing | grep '^The monitors are fine.*not tested'
+            { cat ceph.conf; echo 'ms_type = async+rdma'; } > rdma.conf
+            monctl -c rdma.conf doctor | grep '^The monitors are fine.*ms_type'
             printf %s "$(< ceph.conf)" > unterminated.conf
             monctl -c unterminated.conf doctor | grep "Ceph's programs reject"
             printf '[global]\nmon_host = v1:127.0.0.1\nkeyring = keyring\n' > v1.conf
@@ -145,6 +148,7 @@ struct RealHostTests {
             run 10.9.0.4 10.9.0.4; within $scripts/healthcheck
             cp ceph.conf before
             MON_ADDR=10.9.0.5 $scripts/entrypoint 2>&1 | grep 'another container'; cmp before ceph.conf
+            MON_HOST=a=10.9.0.5 $scripts/entrypoint 2>&1 | grep 'another container'; cmp before ceph.conf
             kill $!; wait; ip address del 10.9.0.4/32 dev lo
             run 127.0.1.1 ''
             if $scripts/healthcheck; then false; fi

@@ -65,11 +65,13 @@ import Testing
         #expect(vouchedVersion() == nil)
     }
 
-    @Test func `the oldest ceph-mon in PATH decides, unless one is next to the program`() throws {
+    @Test func `the oldest ceph-mon decides, wherever the program is`() throws {
         try installCeph(20)
         try install("other/ceph-mon", printing: "ceph version 18.2.7 (abc) reef")
         #expect(vouchedVersion() == "18.2.7")
-        #expect(vouchedVersion(as: "\(directory.path)/swift-ceph-mon") == "20.2.9")
+        #expect(vouchedVersion(as: "\(directory.path)/swift-ceph-mon") == "18.2.7")
+        try install("ceph-mon", printing: "ceph version 20.2.9 (abc) tentacle (stable), swift-ceph-mon 1")
+        #expect(vouchedVersion(as: "\(directory.path)/ceph-mon") == "18.2.7")
     }
 
     @Test func `the daemons next to ceph-mon vouch if this program has taken that name`() throws {

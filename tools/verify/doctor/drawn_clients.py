@@ -14,7 +14,8 @@ MON_HOSTS = [
 OPTIONS = [
     "", "auth_client_required = none", "ms_mon_client_mode = crc", "ms_mon_client_mode = secure", "osd_scrub_end_hour = 24",
     "[client]\nkeyring = missing", "[client.admin]\nkeyring = sub/admin.keyring", "[client.other]\nkeyring = missing",
-    "mon_host_override = 10.9.0.2", "Mon_Host = 10.9.0.77", "ms_bind_msgr2 = false", "ms_bind_ipv4 = false\nms_bind_ipv6 = true",
+    "mon_host_override = 10.9.0.2", "Mon_Host = 10.9.0.77", "ms_bind_msgr2 = false", "ms_type = async+rdma",
+    "ms_bind_ipv4 = false\nms_bind_ipv6 = true",
 ]
 EDITS = [
     "", "truncate -s -1 ceph.conf", "truncate -s -1 admin.keyring", "sed -i 's/$/\\r/' ceph.conf", "sed -i 's/^/  /' ceph.conf",

@@ -27,6 +27,13 @@ extension MonClientConfiguration {
         self.init(monitors: [], name: entity, keyring: KeyRing())
         warnings = options.read(file).map { "\(path ?? ""): \($0)" }
         for (name, value) in overrides { try options.set(name, to: value, at: .cmdline) }
+        if isStrict {
+            let sections = ["global", String(name.prefix { $0 != "." }), name].compactMap {
+                file.sections[$0]
+            }
+            let names = sections.flatMap(\.keys) + overrides.map(\.name)
+            try Self.requireKnownEffects(of: names.map { $0.replacing("-", with: "_") })
+        }
         policy = AuthPolicy(ownType: .client, options: options)
         try findMonitors(options, file, path)
         let isNamed = !isStrict && overrides.contains { $0.name == "keyring" }
@@ -34,6 +41,19 @@ extension MonClientConfiguration {
         // Ceph parses a keyring as a configuration file.
         if isStrict, let keyringFile, (try? Self.read(keyringFile)) != nil {
             _ = try Self.read(keyringFile, isStrict: true)
+        }
+    }
+
+    /// Fails if an option may change how Ceph's client connects, but has no such effect on this one.
+    private static func requireKnownEffects(of names: [String]) throws {
+        let known =
+            /ms_\w+_(mode|backoff)|ms_bind_(ipv.|msgr.|port_\w+|retry_\w+)|auth_\w+_required|auth_allow_\w+/
+        let unknown = names.filter { name in
+            ["ms_", "auth_", "cephx_", "monmap"].contains(where: name.hasPrefix)
+                && name.wholeMatch(of: known) == nil
+        }
+        guard unknown.isEmpty else {
+            throw ClusterFileError("this test cannot follow \(Set(unknown).sorted().joined(separator: ", "))")
         }
     }
 

@@ -54,15 +54,20 @@ final class ReleaseHolds: MonitorComponent {
             return
                 "\(path) is \(installed.short), more than two releases ahead; install a release in between first"
         }
-        let offered =
-            members.compactMap(Self.offeredRelease) + [monitor.clientVersion?.release].compactMap(\.self)
-        guard let wanted = offered.filter({ $0 > monmap.level && $0 <= .newest }).min() else { return nil }
-        if let installed { return "\(path) is \(installed.short); \(advice(monitor.name, wanted))" }
+        let state = installed.map { "\(path) is \($0.short)" } ?? "no ceph-mon is installed there"
         // A host without Ceph follows the ceph-mon members.
-        guard members.allSatisfy({ Self.cephMonVersion($0) == nil }) else { return nil }
-        return "no ceph-mon is installed there, and the 'ceph' command proves nothing; to upgrade, "
-            + "\(advice(monitor.name, wanted)), or give up the way back with "
-            + "'ceph mon feature set \(wanted) --yes-i-really-mean-it'"
+        guard installed != nil || members.allSatisfy({ Self.cephMonVersion($0) == nil }) else { return nil }
+        guard let wanted = members.compactMap(Self.offeredRelease).filter({ $0 > monmap.level }).min() else {
+            // A client's version does not show which release the cluster should get, or could get.
+            guard let client = monitor.clientVersion, client.release > monmap.level else { return nil }
+            return
+                "\(state), and only its 'ceph' command is \(client.short). If an upgrade is intended, install the new "
+                + "ceph-mon package on its host, and restart mon.\(monitor.name)"
+        }
+        let alternative =
+            installed == nil
+            ? ", or give up the way back with 'ceph mon feature set \(wanted) --yes-i-really-mean-it'" : ""
+        return "\(state); \(advice(monitor.name, wanted))\(alternative)"
     }
 
     /// Nil for swift-ceph-mon.

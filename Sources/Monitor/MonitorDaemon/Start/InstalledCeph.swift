@@ -20,13 +20,12 @@ final class InstalledCeph: Sendable {
     private let answers = NIOLockedValueBox<[Daemon]?>(nil)
 
     /// Runs no program yet.
-    /// - Parameter program: the name under which this process was started. A `ceph-mon` in its directory hides those in `PATH`.
+    /// - Parameter program: the name under which this process was started. Its directory is searched in addition to `PATH`.
     init(program: String = Invocation.arguments.first ?? "", environment: [String: String]) {
         let own = program.contains("/") ? [FileSystem.parent(of: FileSystem.absolute(program))] : []
         let searched = (environment["PATH"] ?? "/usr/bin").split(separator: ":").map(String.init)
             .filter { $0.hasPrefix("/") }
-        let beside = Self.files(named: ["ceph-mon"], in: own)
-        monitorPaths = beside.isEmpty ? Self.files(named: ["ceph-mon"], in: searched) : beside
+        monitorPaths = Self.files(named: ["ceph-mon"], in: own + searched)
         clientVersion = Self.files(named: ["ceph"], in: own + searched).lazy.compactMap(Self.version).first
         self.environment = environment
     }
