@@ -194,11 +194,9 @@ package final class DaemonEnvironment: Environment {
 
     package var store: any KeyValueReader { database }
     package var storeForCopies: any KeyValueReader { unguardedStore?() ?? database }
-    package func repairObstacle(for change: StoreChange) -> RepairObstacle? {
+    package var repairObstacle: RepairObstacle? {
         var isMeasuring = false
         let reason = SelfRepair.obstacle(in: RepairFiles(directory: dataDirectory)) {
-            // A store that differs from the majority's says nothing about the size of theirs.
-            guard change == .partlyUnreadable else { return .max }
             let bytes = liveDataSize.poll()
             isMeasuring = bytes == nil
             return bytes ?? .max

@@ -198,7 +198,7 @@ import Testing
 
     @Test func `an obstacle to a repair is reported once, and a tick continues after it`() throws {
         let network = try TestNetwork()
-        network[1].repairObstacle = "no space"
+        network[1].repairObstacle = .lasting("no space")
         for _ in 0..<2 { network[1].member.planRepair() }
         #expect(network[1].logged.count { $0 == "mon.b cannot replace its store: no space" } == 1)
         network[1].repairObstacle = nil

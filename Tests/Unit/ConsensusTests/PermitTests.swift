@@ -44,7 +44,7 @@ import Testing
         }
         network.isolated = [2]
         #expect(attempt() == nil)
-        (network.isolated, network[1].repairObstacle) = ([], "no space")
+        (network.isolated, network[1].repairObstacle) = ([], .lasting("no space"))
         #expect(attempt() == nil)
         network[1].repairObstacle = nil
         #expect(attempt() == .partlyUnreadable)
@@ -55,7 +55,7 @@ import Testing
         throws
     {
         let network = try TestNetwork()
-        network[1].repairObstacle = "no space"
+        network[1].repairObstacle = .lasting("no space")
         #expect(!network[1].member.isUnfitForClients)
         network[1].member.repair.plan(.diverged)
         network.run(10)
@@ -68,7 +68,7 @@ import Testing
         let network = try TestNetwork(count: 5)
         network.sites = [[0, 1], [2, 3]]
         for rank in [2, 3] {
-            network[rank].repairObstacle = "no space"
+            network[rank].repairObstacle = .lasting("no space")
             network[rank].member.repair.plan(.diverged)
         }
         network.run(10)

@@ -20,11 +20,7 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
     private(set) var fullSyncs = 0
     /// Why the member has asked to be restarted.
     private(set) var storeChange: StoreChange?
-    var repairObstacle: String?
-
-    func repairObstacle(for change: StoreChange) -> RepairObstacle? {
-        repairObstacle.map(RepairObstacle.lasting)
-    }
+    var repairObstacle: RepairObstacle?
     /// Whether the test expects the member to stop itself.
     var mayFail = false
     private(set) var failures: [String] = []

@@ -42,6 +42,50 @@ import Testing
         #expect(try String(contentsOfFile: path, encoding: .utf8) == "\(engine.rawValue)\n")
     }
 
+    @Test func `only a version after the last committed and the pending one is known to be absent`() throws {
+        let store = MemoryStore()
+        var counters = StoreTransaction()
+        counters.put(.lastCommitted("paxos"), version: 800)
+        counters.put(.pendingVersion, version: 801)
+        counters.put(.lastCommitted("osdmap"), version: 9)
+        counters.put(.lastCommitted("mon_config_key"), version: 9)
+        try store.apply(counters)
+        let keys = [
+            ("paxos", "801"), ("paxos", "802"), ("osdmap", "9"), ("osdmap", "full_10"),
+            ("mon_config_key", "10"),
+            ("auth", "1"),
+        ]
+        let absent = try keys.map(StoreKey.init).filter(store.hasNeverWritten)
+        #expect(absent == [StoreKey("paxos", "802"), StoreKey("osdmap", "full_10")])
+    }
+
+    @Test func `a future version is absent although it would sort into a corrupt block`() throws {
+        var options = StoreOptions()
+        options.createIfMissing = true
+        var transaction = StoreTransaction()
+        let values = (0..<9).map { _ in Data((0..<70_000).map { _ in UInt8.random(in: 0...255) }) }
+        for (index, value) in values.enumerated() {
+            transaction.put("paxos", "8\(index)", .init(bytes: value))
+        }
+        transaction.put(.lastCommitted("paxos"), version: 800)
+        do {
+            let database = try StoreEngine.leveldb.open(files.database, options: options)
+            try database.apply(transaction)
+            try database.compact(from: nil, to: nil)
+        }
+        let names = try FileManager.default.contentsOfDirectory(atPath: files.database)
+        let table = URL(filePath: "\(files.database)/\(try #require(names.first { $0.hasSuffix(".ldb") }))")
+        var bytes = try Data(contentsOf: table)
+        bytes[try #require(bytes.range(of: values[1][100..<120])).lowerBound] ^= 1
+        try bytes.write(to: table)
+        let database = try StoreEngine.leveldb.open(files.database, options: options)
+        #expect(throws: StoreError.self) { try database.value(of: StoreKey("paxos", "801")) }
+        let store = GuardedStore(database, witness: nil)
+        #expect(try store.value(of: StoreKey("paxos", "801")) == nil)
+        #expect(store.corruption == nil)
+        #expect(throws: StoreError.self) { try store.value(of: StoreKey("paxos", "81")) }
+    }
+
     @Test func `a copy is sized by the live keys and values, not by the files`() throws {
         var transaction = StoreTransaction()
         for _ in 0..<100 { transaction.put(StoreKey("p", "k"), .init(repeating: 7, count: 1000)) }

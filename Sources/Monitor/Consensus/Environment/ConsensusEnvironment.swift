@@ -14,7 +14,7 @@ package protocol ConsensusEnvironment: BasicEnvironment {
     /// The same contents, for a scrub or a peer's copy. A failed read of ``store`` stops the monitor, and one here does not.
     var storeForCopies: any KeyValueReader { get }
     /// Why this monitor could not replace its store with a copy, such as a lack of space; nil if it could.
-    func repairObstacle(for change: StoreChange) -> RepairObstacle?
+    var repairObstacle: RepairObstacle? { get }
     /// Submits a transaction. They are applied in the order of these calls. `completion` gets the error if
     /// one occurred; it is never called from within this call.
     /// - Parameter sync: whether completion means durable. Otherwise it means visible: a power failure may
@@ -76,7 +76,7 @@ extension ConsensusEnvironment {
     package func shouldContinue(afterViolating invariant: String) -> Bool { false }
     package func shutDownAsRemoved(_ reason: String) { shutDown(reason) }
     package var storeForCopies: any KeyValueReader { store }
-    package func repairObstacle(for change: StoreChange) -> RepairObstacle? { nil }
+    package var repairObstacle: RepairObstacle? { nil }
     package var lacksSpaceToCompact: Bool { false }
     package var diskActivity: DiskActivity { DiskActivity() }
     package func probeDisk() -> DiskActivity? { nil }

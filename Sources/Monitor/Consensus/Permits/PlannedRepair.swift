@@ -32,10 +32,10 @@ final class PlannedRepair: MemberComponent {
     func postpone() { (wanted, notBefore) = (.partlyUnreadable, environment.monotonicTime + Self.retryDelay) }
 
     func tick() {
-        guard let change = wanted, member.isInQuorum, environment.monotonicTime >= notBefore,
+        guard wanted != nil, member.isInQuorum, environment.monotonicTime >= notBefore,
             member.tunables.selfRepair
         else { return }
-        if let obstacle = environment.repairObstacle(for: change) {
+        if let obstacle = environment.repairObstacle {
             guard case .lasting(let reason) = obstacle, !hasReportedObstacle else { return }
             member.clusterLog(.error, "mon.\(member.name) cannot replace its store: \(reason)")
             hasReportedObstacle = true

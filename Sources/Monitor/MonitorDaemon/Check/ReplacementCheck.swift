@@ -114,7 +114,7 @@ struct ReplacementCheck {
                 && SelfRepair.isPossible(configuration, RepairFiles(directory: configuration.dataDirectory))
             add(
                 "store", .failed,
-                "\(error)" + (isRepaired ? "; a start would wait to copy the store of a quorum" : ""))
+                "\(error)" + (isRepaired ? "; self-repair could replace it with a copy from a quorum" : ""))
         }
         return nil
     }

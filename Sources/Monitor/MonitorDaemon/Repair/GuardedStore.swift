@@ -1,3 +1,4 @@
+import CephCommon
 import MonitorStore
 import NIOConcurrencyHelpers
 import NIOCore
@@ -56,7 +57,17 @@ final class GuardedStore: DatabaseStore, Sendable {
         return database == nil
     }
 
-    func value(of key: StoreKey) throws -> ByteBuffer? { try reading { try database.value(of: key) } }
+    /// The search for an absent key reads the block into which it would sort. `paxos/801` sorts among long-trimmed versions.
+    func value(of key: StoreKey) throws -> ByteBuffer? {
+        try reading {
+            do {
+                return try database.value(of: key)
+            } catch let error as StoreError where error.isUnreadableBlock {
+                guard try database.hasNeverWritten(key) else { throw error }
+                return nil
+            }
+        }
+    }
 
     func makeCursor() throws -> any StoreCursor {
         Cursor(try reading { try database.makeCursor() }, of: self)
@@ -144,5 +155,17 @@ final class GuardedStore: DatabaseStore, Sendable {
         func seekToFirst() throws { try store.reading { try cursor.seekToFirst() } }
         func seek(_ key: [UInt8]) throws { try store.reading { try cursor.seek(key) } }
         func next() throws { try store.reading { try cursor.next() } }
+    }
+}
+
+extension KeyValueReader {
+    /// Whether the counters prove that a version does not exist yet. Each version is written together with its service's
+    /// `last_committed`, or as an accepted Paxos value with `pending_v`.
+    func hasNeverWritten(_ key: StoreKey) throws -> Bool {
+        guard key.prefix != StorePrefix.configKeys,
+            let wanted = UInt64(key.key) ?? StoreKeyName.version(ofFull: key.key),
+            let last = try version(.lastCommitted(key.prefix)), wanted > last
+        else { return false }
+        return try key.prefix != StorePrefix.paxos || wanted > version(.pendingVersion) ?? 0
     }
 }

@@ -4,9 +4,6 @@ import NIOConcurrencyHelpers
 
 /// The bytes that a copy of a store would hold. The files of a store that cannot be compacted can be many times as large.
 final class LiveDataSize: Sendable {
-    /// A measurement reads all files, so the pause until the next one is long.
-    private static let pause = Duration.seconds(600)
-
     private let database: String
     private let state = NIOLockedValueBox((bytes: UInt64?.none, isRunning: false, due: ContinuousClock.now))
 
@@ -24,11 +21,15 @@ final class LiveDataSize: Sendable {
     }
 
     private func update() {
+        let began = ContinuousClock.now
         let bytes = measure()
-        state.withLockedValue { $0 = (bytes, isRunning: false, due: .now + Self.pause) }
+        // A measurement reads all files, so it may take only a small share of the time.
+        let pause = (ContinuousClock.now - began) * 20
+        state.withLockedValue { $0 = (bytes, isRunning: false, due: .now + pause) }
     }
 
-    /// Reads every key, and skips corrupt blocks. Returns the largest number if the files cannot be read.
+    /// Reads every key, and skips corrupt blocks. Returns the largest number if the files cannot be read. Concurrent writes
+    /// may be missed, which an estimate can afford.
     func measure() -> UInt64 {
         do {
             let cursor = try SalvagedStore(path: database).makeCursor()

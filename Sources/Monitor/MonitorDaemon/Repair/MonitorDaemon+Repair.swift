@@ -26,7 +26,7 @@ extension MonitorDaemon {
         if let cause = daemonStore.badTable {
             log.note(
                 "the store is corrupt: \(cause). Self-repair begins when the quorum can spare this monitor; "
-                    + "without that, stop it and run 'monstore-tool \(configuration.dataDirectory) repair'",
+                    + "where it never can, plan a stop for 'monstore-tool \(configuration.dataDirectory) repair'",
                 level: -1)
             monitor.member.planRepair()
         }

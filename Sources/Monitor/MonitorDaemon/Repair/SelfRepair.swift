@@ -24,10 +24,10 @@ final class SelfRepair {
     init(of configuration: DaemonConfiguration, cause: String, canGoBack: Bool) throws {
         self.canGoBack = canGoBack
         let files = RepairFiles(directory: configuration.dataDirectory)
-        let monmap = try Self.monMap(for: configuration, files, canGoBack: canGoBack) { obstacle in
+        let monmap = try Self.monMap(for: configuration, files) { obstacle in
             UsageError(
                 "the store in \(files.directory) is corrupt: \(cause). Self-repair is not possible: \(obstacle). "
-                    + "Nothing was changed; \(Self.advice(files))")
+                    + "The store was not replaced; \(Self.advice(files))")
         }
         exchange = try files.beginExchange()
         var options = StoreOptions(configuration.options)
@@ -41,12 +41,11 @@ final class SelfRepair {
     }
 
     static func isPossible(_ configuration: DaemonConfiguration, _ files: RepairFiles) -> Bool {
-        (try? monMap(for: configuration, files, canGoBack: false) { UsageError($0) }) != nil
+        (try? monMap(for: configuration, files) { UsageError($0) }) != nil
     }
 
     private static func monMap(
-        for configuration: DaemonConfiguration, _ files: RepairFiles, canGoBack: Bool,
-        refusal: (String) -> UsageError
+        for configuration: DaemonConfiguration, _ files: RepairFiles, refusal: (String) -> UsageError
     ) throws -> MonMap {
         let options = configuration.options
         let isEnabled =
@@ -54,8 +53,7 @@ final class SelfRepair {
         guard isEnabled || configuration.commandLine.forceSync else {
             throw refusal("mon_self_repair is off")
         }
-        // A monitor that cannot run on its store may have lost data, so only its files show how large a copy will be.
-        let liveBytes = { canGoBack ? LiveDataSize(database: files.database).measure() : .max }
+        let liveBytes = LiveDataSize(database: files.database).measure
         if let obstacle = obstacle(in: files, liveBytes: liveBytes) { throw refusal(obstacle) }
         guard let monmap = files.monMap() else { throw refusal("no monmap can be read") }
         guard monmap.count > monmap.majority else {
