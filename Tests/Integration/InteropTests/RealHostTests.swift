@@ -134,6 +134,15 @@ struct RealHostTests {
             """#)
     }
 
+    @Test func `doctor tries both ports of a plain address, and only the first of a vector`() throws {
+        try expectSuccess(
+            """
+            mon --mkfs --mon-host v1:127.0.0.1:6789; mon; monctl fsid
+            monctl doctor -f json | grep '"client":"works"'
+            monctl -m '[v2:127.0.0.1:3300,v1:127.0.0.1:6789]' doctor -f json | grep '"client":"fails"'
+            """)
+    }
+
     /// `bin/hostname` stands in for the container's name and addresses.
     @Test func `a container never settles on a loopback address, and shares no volume`() throws {
         try expectSuccess(

@@ -70,7 +70,7 @@ class Hosts:
 
     def addresses(self, name: str) -> str:
         host = f"[{self.own_address(name)}]" if self.kind == "ipv6" else "10.8.0.3" if (self.kind, name) == ("nat", "c") else self.own_address(name)
-        return f"[v2:{host}:3300,v1:{host}:6789]"
+        return f"v1:{host}:6789" if self.kind.endswith("v1") else f"[v2:{host}:3300,v1:{host}:6789]"
 
     def create_host(self, name: str) -> None:
         self.hosts[name] = self.switch.add_host(f"port-{name}", self.own_address(name), mtu=9000)

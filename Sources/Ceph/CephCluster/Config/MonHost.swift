@@ -28,6 +28,16 @@ public enum MonHost {
         return monitors
     }
 
+    /// Resolves a list into the monitors that Ceph's client tries. It takes the two ports of a plain address or a name
+    /// for two monitors, and a vector for one.
+    package static func resolveAsClient(_ text: String) throws -> [EntityAddressVector] {
+        try parts(Substring(text)).flatMap { part in
+            let found = try resolve(String(part))
+            let isVector = part.hasPrefix("[") && EntityAddress(part) == nil
+            return isVector ? found : found.flatMap(\.addresses).map { EntityAddressVector([$0]) }
+        }
+    }
+
     /// Splits the text into entries. Separators within brackets do not split.
     static func parts(_ text: Substring) -> [Substring] {
         var parts: [Substring] = []

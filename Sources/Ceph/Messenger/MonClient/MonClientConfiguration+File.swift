@@ -32,10 +32,10 @@ extension MonClientConfiguration {
                 file.sections[$0]
             }
             let names = sections.flatMap(\.keys) + overrides.map(\.name)
-            try Self.requireKnownEffects(of: names.map { $0.replacing("-", with: "_") })
+            unfollowedOptions = Self.unfollowed(names.map { $0.replacing("-", with: "_") }, options)
         }
         policy = AuthPolicy(ownType: .client, options: options)
-        try findMonitors(options, file, path)
+        try findMonitors(options, file, path, isStrict: isStrict)
         let isNamed = !isStrict && overrides.contains { $0.name == "keyring" }
         try findKey(options, isStrict ? nil : path, isRequired: entity.type == .mon || isNamed)
         // Ceph parses a keyring as a configuration file.
@@ -44,26 +44,28 @@ extension MonClientConfiguration {
         }
     }
 
-    /// Fails if an option may change how Ceph's client connects, but has no such effect on this one.
-    private static func requireKnownEffects(of names: [String]) throws {
+    private static func unfollowed(_ names: [String], _ options: MonitorOptions) -> [String] {
         let known =
             /ms_\w+_(mode|backoff)|ms_bind_(ipv.|msgr.|port_\w+|retry_\w+)|auth_\w+_required|auth_allow_\w+/
         let unknown = names.filter { name in
             ["ms_", "auth_", "cephx_", "monmap"].contains(where: name.hasPrefix)
                 && name.wholeMatch(of: known) == nil
         }
-        guard unknown.isEmpty else {
-            throw ClusterFileError("this test cannot follow \(Set(unknown).sorted().joined(separator: ", "))")
-        }
+        let methods = options.string(.auth_client_required).contains("gss") ? ["auth_client_required"] : []
+        return Set(unknown + methods).sorted()
     }
 
-    private mutating func findMonitors(_ options: MonitorOptions, _ file: ConfigFile, _ path: String?) throws
-    {
-        monitors = try MonHost.resolve(
+    private mutating func findMonitors(
+        _ options: MonitorOptions, _ file: ConfigFile, _ path: String?, isStrict: Bool
+    ) throws {
+        func resolve(_ text: String) throws -> [EntityAddressVector] {
+            isStrict ? try MonHost.resolveAsClient(text) : try MonHost.resolve(text)
+        }
+        monitors = try resolve(
             [options.string(.mon_host_override), options.string(.mon_host)].first { !$0.isEmpty } ?? "")
         guard monitors.isEmpty else { return }
         for (section, values) in file.sections where section.hasPrefix("mon.") {
-            monitors += try MonHost.resolve(values["mon_addr"] ?? "")
+            monitors += try resolve(values["mon_addr"] ?? "")
         }
         guard monitors.isEmpty else { return }
         discovered = MonHost.discover(options)

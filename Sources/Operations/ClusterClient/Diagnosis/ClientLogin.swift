@@ -20,8 +20,11 @@ enum ClientLogin: Equatable, Sendable {
         do {
             let configuration = try await host.readStrictly()
             let result = await Self.run(configuration, until: deadline)
-            let lacksKey = result != .accepted && configuration.missingKeyring != nil
-            self = lacksKey ? .untested("the key of \(configuration.name) was not found") : result
+            let missingKey = configuration.missingKeyring.map { _ in
+                "the key of \(configuration.name) was not found"
+            }
+            let doubt = result == .accepted ? host.doubt(about: configuration) : missingKey
+            self = doubt.map(ClientLogin.untested) ?? result
         } catch let error as RejectedByCeph {
             self = .misconfigured("\(error)")
         } catch {

@@ -102,13 +102,18 @@ package struct HostFacts: Sendable {
         guard let strict = try result?.get() else {
             throw InvalidRequest("its files or the names in mon_host were not read in time")
         }
-        if let cephVersion, strict.keyring.keys[strict.name]?.key.kind == .aes256k,
-            !MonFeatures.backported(to: cephVersion).contains(.cephxAES256K)
-        {
-            throw InvalidRequest(
-                "its key has the type aes256k, which is newer than this host's 'ceph' command")
-        }
         return strict
+    }
+
+    /// Why `ceph` may fail with a configuration that has worked here; nil if no reason is known.
+    func doubt(about strict: MonClientConfiguration) -> String? {
+        guard strict.unfollowedOptions.isEmpty else {
+            return "this test cannot follow \(strict.unfollowedOptions.joined(separator: ", "))"
+        }
+        guard let cephVersion, strict.keyring.keys[strict.name]?.key.kind == .aes256k,
+            !MonFeatures.backported(to: cephVersion).contains(.cephxAES256K)
+        else { return nil }
+        return "its key has the type aes256k, which is newer than this host's 'ceph' command"
     }
 
     var clientKeyText: String { "the key of \(client.name)" + (client.keyringFile.map { " in \($0)" } ?? "") }

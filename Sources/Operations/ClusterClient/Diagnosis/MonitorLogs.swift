@@ -31,7 +31,10 @@ struct MonitorLogs: Sendable {
 
     private var inFile: LastRun? {
         let lines = Self.tail(of: logFile)
-        let end = monitor.isRunning ? lines.lastIndex(where: LastRun.isStart) ?? 0 : lines.count
+        // A second start, which the store's lock refuses, writes to the same file.
+        let starts = lines.indices.filter { LastRun.isStart(lines[$0]) }
+        let own = starts.last { lines[$0].hasSuffix("pid \(monitor.holder?.processID ?? 0)") }
+        let end = monitor.isRunning ? own ?? starts.last ?? 0 : lines.count
         // The line about privileges precedes that with the pid.
         return LastRun(lines[..<end].filter { !$0.contains(" set uid:gid to ") }, from: logFile)
     }
@@ -75,20 +78,16 @@ struct MonitorLogs: Sendable {
         return logs.dropLast(monitor.isRunning ? 1 : 0).last.flatMap { LastRun($0.lines, from: $0.path) }
     }
 
+    /// A process in a container does not know its id on the host, so its kill is not found.
     private func killByKernel(of runs: [LastRun]) -> LastRun? {
-        let kills = (Spawn.output(of: ["dmesg", "--ctime"], within: .seconds(1)) ?? "").byteLines
-            .filter { $0.contains("Killed process ") && $0.contains("ceph-mon)") }
-        let processes = runs.compactMap(\.process)
-        if let own = kills.last(where: { line in processes.contains { line.contains("process \($0) (") } }) {
-            return LastRun(line: own, from: "the kernel")
+        let phrases = runs.compactMap(\.process).map { "Killed process \($0) (" }
+        guard !phrases.isEmpty, let log = Spawn.output(of: ["dmesg", "--ctime"], within: .seconds(1)) else {
+            return nil
         }
-        // A process in a container does not know its id on the host.
-        guard processes.isEmpty || [.cephadm, .rook].contains(deployment),
-            runs.allSatisfy({ $0.ending == .silent })
-        else { return nil }
-        return kills.last.map {
-            LastRun(line: $0, from: "the kernel, about some monitor process on this host")
+        return log.byteLines.last { line in
+            line.contains("ceph-mon)") && phrases.contains { line.contains($0) }
         }
+        .map { LastRun(line: $0, from: "the kernel") }
     }
 
     /// The seconds since a process has started.
