@@ -140,6 +140,9 @@ struct RealHostTests {
             mon --mkfs --mon-host v1:127.0.0.1:6789; mon; monctl fsid
             monctl doctor -f json | grep '"client":"works"'
             monctl -m '[v2:127.0.0.1:3300,v1:127.0.0.1:6789]' doctor -f json | grep '"client":"fails"'
+            monctl -m '[v2:127.0.0.1:3300,v1:127.0.0.1:6789],127.0.0.1' doctor -f json | grep '"client":"not_tested"'
+            sed 's/^mon_host.*//; $a [mon.a]\\nmon_addr = 127.0.0.1' ceph.conf > old.conf
+            monctl -c old.conf doctor -f json | grep '"client":"not_tested"'
             """)
     }
 

@@ -10,6 +10,7 @@ from monitor_hosts import Hosts
 MON_HOSTS = [
     "10.9.0.1,10.9.0.2,10.9.0.3", "10.9.0.2:6789", "v2:10.9.0.1:3300 v2:10.9.0.3:3300", "[v1:10.9.0.1:6789,v2:10.9.0.1:3300]",
     "10.9.0.77;10.9.0.3", "v1:10.9.0.1:3300", "10.9.0.1,gone.invalid", '"10.9.0.1, 10.9.0.2"',
+    "[v2:10.9.0.1:3300,v1:10.9.0.1:6789],v1:10.9.0.1:6789", "\n[mon.a]\nmon_addr = 10.9.0.1:3300\n[client]",
 ]
 OPTIONS = [
     "", "auth_client_required = none", "ms_mon_client_mode = crc", "ms_mon_client_mode = secure", "osd_scrub_end_hour = 24",

@@ -58,11 +58,17 @@ extension MonClientConfiguration {
     private mutating func findMonitors(
         _ options: MonitorOptions, _ file: ConfigFile, _ path: String?, isStrict: Bool
     ) throws {
+        let list =
+            [options.string(.mon_host_override), options.string(.mon_host)].first { !$0.isEmpty } ?? ""
         func resolve(_ text: String) throws -> [EntityAddressVector] {
             isStrict ? try MonHost.resolveAsClient(text) : try MonHost.resolve(text)
         }
-        monitors = try resolve(
-            [options.string(.mon_host_override), options.string(.mon_host)].first { !$0.isEmpty } ?? "")
+        monitors = try resolve(list)
+        // Ceph has rules of its own for repeated addresses, for mon_addr and for DNS.
+        let addresses = monitors.flatMap(\.addresses)
+        if isStrict, addresses.isEmpty || Set(addresses).count < addresses.count {
+            unfollowedOptions.append("a mon_host that is unset or repeats an address")
+        }
         guard monitors.isEmpty else { return }
         for (section, values) in file.sections where section.hasPrefix("mon.") {
             monitors += try resolve(values["mon_addr"] ?? "")

@@ -32,9 +32,7 @@ struct LastRun: Equatable, Sendable {
         self.source = source
         self.ending = ending
         lines = (own + verdicts.suffix(3)).map { String($0.prefix(400)) }
-        process = run.lazy.compactMap { $0.firstMatch(of: /ceph-mon(?:, pid |\[)(\d+)/) }.first.flatMap {
-            Int32($0.1)
-        }
+        process = run.lazy.compactMap(Self.process).first
     }
 
     init(line: String, from source: String) {
@@ -47,6 +45,10 @@ struct LastRun: Equatable, Sendable {
     private static let verdictsOfSystemd = [
         "Stopping ", "Main process exited", "Control process exited", "OOM killer", "repeated too quickly",
     ]
+
+    static func process(in line: String) -> Int32? {
+        line.firstMatch(of: /ceph-mon(?:, pid |\[)(\d+)/).flatMap { Int32($0.1) }
+    }
 
     /// A crash report repeats recent lines, each after a counter such as `-17> `.
     static func isStart(_ line: String) -> Bool { line.contains("ceph-mon, pid ") && !line.contains(/\d>\s/) }

@@ -73,7 +73,7 @@ package struct MonitorDiagnosis: Sendable {
         guard let runs = monitor.local?.lastRuns, !runs.isEmpty else { return [] }
         let state =
             monitor.local?.isRunning == true
-            ? "has just restarted. Its previous run" : "is stopped. Its last run"
+            ? "has just started. Its previous run" : "is stopped. Its last run"
         return ["\(monitor.title) \(state) ended like this:"]
             + runs.flatMap { run in ["  from \(run.source):"] + run.lines.map { "    \($0)" } }
     }

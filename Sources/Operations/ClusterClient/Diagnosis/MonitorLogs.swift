@@ -33,7 +33,7 @@ struct MonitorLogs: Sendable {
         let lines = Self.tail(of: logFile)
         // A second start, which the store's lock refuses, writes to the same file.
         let starts = lines.indices.filter { LastRun.isStart(lines[$0]) }
-        let own = starts.last { lines[$0].hasSuffix("pid \(monitor.holder?.processID ?? 0)") }
+        let own = starts.last { LastRun.process(in: lines[$0]) == monitor.holder?.processID }
         let end = monitor.isRunning ? own ?? starts.last ?? 0 : lines.count
         // The line about privileges precedes that with the pid.
         return LastRun(lines[..<end].filter { !$0.contains(" set uid:gid to ") }, from: logFile)
