@@ -14,7 +14,7 @@ struct Doctor: AsyncParsableCommand {
             Needs no quorum, changes nothing, and takes less than 15 seconds. As root on a monitor's host, it also examines \
             that monitor's files and start, and uses its key to compare the keys and clocks of all monitors.
 
-            Exit status: 0 full quorum and no fault, 2 a cause was found, 3 no full quorum was seen, and no cause either.
+            Exit status: 0 full quorum and no fault, 2 a cause was found, 3 no cause, but no full quorum or no working client either.
             """)
 
     @ParentCommand var monctl: Monctl
@@ -29,7 +29,6 @@ struct Doctor: AsyncParsableCommand {
             file: options.configurationPath ?? found?.configuration, name: options.name,
             cluster: options.cluster,
             overrides: keyring + options.overrides,
-            cephVersion: StartCheck.cephVersion(in: environmentVariable("PATH")),
             startCheck: StartCheck.failures)
         let diagnosis = await MonitorDiagnosis(host, isThorough: true)
         var output = diagnosis.text

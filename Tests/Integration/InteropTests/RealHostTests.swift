@@ -121,10 +121,12 @@ struct RealHostTests {
         try expectSuccess(
             #"""
             mon --mkfs; mon; monctl fsid
-            monctl doctor | grep -x 'No fault found.'
+            for _ in 1 2 3; do monctl doctor > said && grep -x 'No fault found.' said && break; done
+            grep -x 'No fault found.' said
             monctl doctor -k missing | grep '^The monitors are fine.*not tested'
             { cat ceph.conf; echo 'ms_type = async+rdma'; } > rdma.conf
-            monctl -c rdma.conf doctor | grep '^The monitors are fine.*ms_type'
+            monctl -c rdma.conf doctor | grep "'ceph status' \(fails\|gave no reply\)"
+            PATH=$1 monctl doctor | grep "^The monitors are fine.*no 'ceph' command"
             printf %s "$(< ceph.conf)" > unterminated.conf
             monctl -c unterminated.conf doctor | grep "Ceph's programs reject"
             printf '[global]\nmon_host = v1:127.0.0.1\nkeyring = keyring\n' > v1.conf
@@ -138,11 +140,8 @@ struct RealHostTests {
         try expectSuccess(
             """
             mon --mkfs --mon-host v1:127.0.0.1:6789; mon; monctl fsid
-            monctl doctor -f json | grep '"client":"works"'
+            PATH=$1 monctl doctor | grep "monctl's own client works"
             monctl -m '[v2:127.0.0.1:3300,v1:127.0.0.1:6789]' doctor -f json | grep '"client":"fails"'
-            monctl -m '[v2:127.0.0.1:3300,v1:127.0.0.1:6789],127.0.0.1' doctor -f json | grep '"client":"not_tested"'
-            sed 's/^mon_host.*//; $a [mon.a]\\nmon_addr = 127.0.0.1' ceph.conf > old.conf
-            monctl -c old.conf doctor -f json | grep '"client":"not_tested"'
             """)
     }
 

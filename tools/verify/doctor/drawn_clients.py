@@ -9,7 +9,7 @@ from monitor_hosts import Hosts
 # Each list has the usual choice first. Scripts run in the client's directory, which has ceph.conf and admin.keyring.
 MON_HOSTS = [
     "10.9.0.1,10.9.0.2,10.9.0.3", "10.9.0.2:6789", "v2:10.9.0.1:3300 v2:10.9.0.3:3300", "[v1:10.9.0.1:6789,v2:10.9.0.1:3300]",
-    "10.9.0.77;10.9.0.3", "v1:10.9.0.1:3300", "10.9.0.1,gone.invalid", '"10.9.0.1, 10.9.0.2"',
+    "10.9.0.77;10.9.0.3", "v1:10.9.0.1:3300", "10.9.0.1,gone.invalid", '"10.9.0.1, 10.9.0.2"', "[v2:10.9.0.1,v1:10.9.0.1]",
     "[v2:10.9.0.1:3300,v1:10.9.0.1:6789],v1:10.9.0.1:6789", "\n[mon.a]\nmon_addr = 10.9.0.1:3300\n[client]",
 ]
 OPTIONS = [

@@ -103,9 +103,9 @@ class Hosts:
         ]
 
     def doctor(self, name: str) -> Any:
-        """Returns doctor's report. If that says that the client works, Ceph's own must."""
+        """Returns doctor's report. If that says that the client works, Ceph's own must. doctor sees that of 16.2."""
         began = time.monotonic()
-        report = json.loads(self.on(name, "cd $LOCAL; monctl doctor -f json || [[ $? == [23] ]]"))
+        report = json.loads(self.on(name, "cd $LOCAL; PATH=/usr/bin:$PATH monctl doctor -f json || [[ $? == [23] ]]"))
         require(time.monotonic() - began <= 15, "doctor took more than 15 s")
         if report["client"] == "works" and not report["findings"]:
             working = self.working_clients(name)

@@ -27,13 +27,6 @@ extension MonClientConfiguration {
         self.init(monitors: [], name: entity, keyring: KeyRing())
         warnings = options.read(file).map { "\(path ?? ""): \($0)" }
         for (name, value) in overrides { try options.set(name, to: value, at: .cmdline) }
-        if isStrict {
-            let sections = ["global", String(name.prefix { $0 != "." }), name].compactMap {
-                file.sections[$0]
-            }
-            let names = sections.flatMap(\.keys) + overrides.map(\.name)
-            unfollowedOptions = Self.unfollowed(names.map { $0.replacing("-", with: "_") }, options)
-        }
         policy = AuthPolicy(ownType: .client, options: options)
         try findMonitors(options, file, path, isStrict: isStrict)
         let isNamed = !isStrict && overrides.contains { $0.name == "keyring" }
@@ -42,17 +35,6 @@ extension MonClientConfiguration {
         if isStrict, let keyringFile, (try? Self.read(keyringFile)) != nil {
             _ = try Self.read(keyringFile, isStrict: true)
         }
-    }
-
-    private static func unfollowed(_ names: [String], _ options: MonitorOptions) -> [String] {
-        let known =
-            /ms_\w+_(mode|backoff)|ms_bind_(ipv.|msgr.|port_\w+|retry_\w+)|auth_\w+_required|auth_allow_\w+/
-        let unknown = names.filter { name in
-            ["ms_", "auth_", "cephx_", "monmap"].contains(where: name.hasPrefix)
-                && name.wholeMatch(of: known) == nil
-        }
-        let methods = options.string(.auth_client_required).contains("gss") ? ["auth_client_required"] : []
-        return Set(unknown + methods).sorted()
     }
 
     private mutating func findMonitors(
@@ -64,11 +46,6 @@ extension MonClientConfiguration {
             isStrict ? try MonHost.resolveAsClient(text) : try MonHost.resolve(text)
         }
         monitors = try resolve(list)
-        // Ceph has rules of its own for repeated addresses, for mon_addr and for DNS.
-        let addresses = monitors.flatMap(\.addresses)
-        if isStrict, addresses.isEmpty || Set(addresses).count < addresses.count {
-            unfollowedOptions.append("a mon_host that is unset or repeats an address")
-        }
         guard monitors.isEmpty else { return }
         for (section, values) in file.sections where section.hasPrefix("mon.") {
             monitors += try resolve(values["mon_addr"] ?? "")

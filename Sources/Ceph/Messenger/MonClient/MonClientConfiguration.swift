@@ -40,8 +40,6 @@ package struct MonClientConfiguration: Sendable {
     package var warnings: [String] = []
     /// Set if no keyring was found, so that only a cluster without cephx accepts this client.
     package var missingKeyring: ClusterFileError?
-    /// After a strict read: the options that may change how Ceph's client connects, but have no such effect on this one.
-    package internal(set) var unfollowedOptions: [String] = []
     package internal(set) var keyringFile: String?
     /// The DNS records of ``monitors``, for their priorities and weights.
     var discovered: [MonInfo] = []

@@ -220,11 +220,6 @@ struct ReplacementCheck {
 
 /// `--check` for `monctl doctor`.
 package enum StartCheck {
-    /// The version numbers of the `ceph` command in a search path; nil if there is none.
-    package static func cephVersion(in path: String?) -> [Int]? {
-        InstalledCeph(environment: ["PATH": path ?? "/usr/bin"]).clientVersion?.numbers
-    }
-
     /// The steps at which a start with these arguments would fail. Blocks, and changes no file.
     package static func failures(of arguments: [String]) -> [(step: String, failure: String)] {
         do {

@@ -1,13 +1,14 @@
 import CephEncoding
 import Messenger
 import NIOPosix
+import SystemSupport
 
-/// The result of doing what `ceph status` does on this host.
+/// Whether `ceph status` works on this host. Only that command can prove it. An imitation of its steps explains a failure.
 enum ClientLogin: Equatable, Sendable {
     case accepted, refused, unanswered
     /// Nothing is known about the client, for this reason.
     case untested(String)
-    /// Ceph's programs cannot read the configuration or the keyring.
+    /// The configuration or the keyring is of no use to Ceph's client, for this reason.
     case misconfigured(String)
     /// The login works at an address of `mon_host`, but not at these, which the client then takes from the monmap.
     case stranded([EntityAddress])
@@ -17,19 +18,39 @@ enum ClientLogin: Equatable, Sendable {
     /// Takes up to eight seconds.
     init(on host: HostFacts) async {
         let deadline = Deadline.now + .seconds(8)
+        async let imitation = Self.imitate(on: host, until: deadline)
+        let reply = await blocking(atMost: .milliseconds(8200)) {
+            let output = Spawn.output(
+                of: host.cephCommand + ["status", "--format=json"], within: deadline - .now)
+            return (output: output, isLate: Deadline.now >= deadline)
+        }
+        let own = await imitation
+        if reply?.output?.contains(#""quorum_names""#) == true {
+            self = .accepted
+        } else if own != .accepted {
+            self = own
+        } else if reply?.isLate ?? true {
+            self = .untested("'ceph status' gave no reply within 8 s, although monctl's own client works")
+        } else if reply?.output == nil {
+            self = .untested("no 'ceph' command is installed; monctl's own client works")
+        } else {
+            self = .misconfigured(
+                "'ceph status' fails, although monctl's own client works. Run it to see why, and look for client "
+                    + "options in 'monctl config dump'")
+        }
+    }
+
+    private static func imitate(on host: HostFacts, until deadline: Deadline) async -> ClientLogin {
         do {
             let configuration = try await host.readStrictly()
-            let result = await Self.run(configuration, until: deadline)
-            let missingKey = configuration.missingKeyring.map { _ in
-                "the key of \(configuration.name) was not found"
-            }
-            let doubt = result == .accepted ? host.doubt(about: configuration) : missingKey
-            self = doubt.map(ClientLogin.untested) ?? result
+            let result = await run(configuration, until: deadline)
+            let lacksKey = result != .accepted && configuration.missingKeyring != nil
+            return lacksKey ? .untested("the key of \(configuration.name) was not found") : result
         } catch let error as RejectedByCeph {
-            self = .misconfigured("\(error)")
+            return .misconfigured("\(error)")
         } catch {
             // This user may not be the one who runs `ceph`, and a monitor's host need not have a client's key.
-            self = .untested("\(error)")
+            return .untested("\(error)")
         }
     }
 

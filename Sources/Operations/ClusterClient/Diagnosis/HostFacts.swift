@@ -21,7 +21,6 @@ package struct HostFacts: Sendable {
     private var file: String?
     private var cluster = "ceph"
     private var overrides: [(name: String, value: String)] = []
-    private var cephVersion: [Int]?
 
     /// The facts that any client has.
     init(_ client: MonClientConfiguration, monitors: [LocalMonitor] = []) {
@@ -29,11 +28,10 @@ package struct HostFacts: Sendable {
     }
 
     /// Takes up to six seconds.
-    /// - Parameter cephVersion: the numbers of this host's `ceph` command; nil if there is none.
     /// - Throws: if the configuration cannot be read.
     package init(
         file: String?, name: String, cluster: String, overrides: [(name: String, value: String)],
-        cephVersion: [Int]?, startCheck: @escaping StartCheck
+        startCheck: @escaping StartCheck
     )
         async throws
     {
@@ -46,7 +44,6 @@ package struct HostFacts: Sendable {
         self.init(MonClientConfiguration(monitors: [], name: entity, keyring: KeyRing()))
         (self.file, self.cluster, fsid) = (file, cluster, options.fsid.isZero ? nil : options.fsid)
         self.overrides = overrides
-        self.cephVersion = cephVersion
         allowedDrift = monitorOptions("*").float(.mon_clock_drift_allowed)
         let local = Task { [self] in await readMonitors(startCheck) }
         await resolve(
@@ -105,15 +102,10 @@ package struct HostFacts: Sendable {
         return strict
     }
 
-    /// Why `ceph` may fail with a configuration that has worked here; nil if no reason is known.
-    func doubt(about strict: MonClientConfiguration) -> String? {
-        guard strict.unfollowedOptions.isEmpty else {
-            return "this test cannot follow \(strict.unfollowedOptions.joined(separator: ", "))"
-        }
-        guard let cephVersion, strict.keyring.keys[strict.name]?.key.kind == .aes256k,
-            !MonFeatures.backported(to: cephVersion).contains(.cephxAES256K)
-        else { return nil }
-        return "its key has the type aes256k, which is newer than this host's 'ceph' command"
+    /// The command line on which Ceph's own client has this configuration.
+    var cephCommand: [String] {
+        ["ceph", "--name", "\(client.name)"] + (file.map { ["--conf", $0] } ?? [])
+            + (cluster == "ceph" ? [] : ["--cluster", cluster]) + overrides.map { "--\($0.name)=\($0.value)" }
     }
 
     var clientKeyText: String { "the key of \(client.name)" + (client.keyringFile.map { " in \($0)" } ?? "") }
