@@ -121,7 +121,7 @@ struct RealHostTests {
         try expectSuccess(
             #"""
             mon --mkfs; mon; monctl fsid
-            for _ in 1 2 3; do monctl doctor > said && grep -x 'No fault found.' said && break; done
+            for _ in 1 2 3; do CEPH_ARGS='--format plain' monctl doctor > said && grep -x 'No fault found.' said && break; done
             grep -x 'No fault found.' said
             monctl doctor -k missing | grep '^The monitors are fine.*not tested'
             { cat ceph.conf; echo 'ms_type = async+rdma'; } > rdma.conf

@@ -1,7 +1,6 @@
 import CephEncoding
 import Messenger
 import NIOPosix
-import SystemSupport
 
 /// Whether `ceph status` works on this host. Only that command can prove it. An imitation of its steps explains a failure.
 enum ClientLogin: Equatable, Sendable {
@@ -20,8 +19,7 @@ enum ClientLogin: Equatable, Sendable {
         let deadline = Deadline.now + .seconds(8)
         async let imitation = Self.imitate(on: host, until: deadline)
         let reply = await blocking(atMost: .milliseconds(8200)) {
-            let output = Spawn.output(
-                of: host.cephCommand + ["status", "--format=json"], within: deadline - .now)
+            let output = host.runCephStatus(within: deadline - .now)
             return (output: output, isLate: Deadline.now >= deadline)
         }
         let own = await imitation

@@ -102,10 +102,17 @@ package struct HostFacts: Sendable {
         return strict
     }
 
-    /// The command line on which Ceph's own client has this configuration.
-    var cephCommand: [String] {
-        ["ceph", "--name", "\(client.name)"] + (file.map { ["--conf", $0] } ?? [])
-            + (cluster == "ceph" ? [] : ["--cluster", cluster]) + overrides.map { "--\($0.name)=\($0.value)" }
+    /// Runs `ceph status` with this configuration, and returns its output; nil if there is no such command.
+    func runCephStatus(within limit: Duration) -> String? {
+        // Other users can read a command line, so options such as a key go into CEPH_ARGS, which is split at spaces.
+        // The overrides already contain the caller's CEPH_ARGS.
+        let options = overrides.map { "--\($0.name)=\($0.value)" }
+        var environment = Invocation.environment
+        environment["CEPH_ARGS"] = options.filter { !$0.contains(" ") }.joined(separator: " ")
+        var words = ["ceph", "--name", "\(client.name)"] + options.filter { $0.contains(" ") }
+        if let file { words += ["--conf", file] }
+        if cluster != "ceph" { words += ["--cluster", cluster] }
+        return Spawn.output(of: words + ["status", "--format=json"], environment: environment, within: limit)
     }
 
     var clientKeyText: String { "the key of \(client.name)" + (client.keyringFile.map { " in \($0)" } ?? "") }
