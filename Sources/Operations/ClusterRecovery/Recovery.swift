@@ -31,11 +31,18 @@ package final class Recovery {
     }
 
     /// The result that a recovery would have, for the operator to review.
-    package struct Plan {
+    /// A class, because a debug build of Swift 6.3 crashes when it copies a struct with these fields.
+    package final class Plan {
         package let contents: RescuePlan
         package let monitor: RecoveredMonitor
         /// The other hosts that have OSDs whose maps are missing, and that have not been searched.
         package let unsearchedHosts: [String]
+
+        fileprivate init(contents: RescuePlan, monitor: RecoveredMonitor, unsearchedHosts: [String]) {
+            self.contents = contents
+            self.monitor = monitor
+            self.unsearchedHosts = unsearchedHosts
+        }
     }
 
     package let target: RecoveryTarget

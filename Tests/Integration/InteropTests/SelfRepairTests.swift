@@ -208,7 +208,7 @@ struct SelfRepairTests {
         }
     }
 
-    @Test func `without a quorum or with the option off no store is replaced, and --force-sync still repairs`()
+    @Test func `without a quorum or with the option off no store is replaced, but --force-sync repairs`()
         async throws
     {
         let (cluster, ledger) = try await makeCluster(engine: "rocksdb")
