@@ -21,7 +21,7 @@ extension ConfigOptionTable {
         // Whether the current option exists in this release, and whether the current lines apply to it.
         var exists = false
         var counts = false
-        for line in text.split(separator: "\n") {
+        for line in text.utf8.split(separator: UInt8(ascii: "\n")).map(Substring.init) {
             if line.hasPrefix(" ") {
                 guard counts else { continue }
                 let text = line.drop { $0 == " " }
@@ -154,19 +154,33 @@ extension ConfigOptionTable {
 
     /// The `debug_*` options, which set each subsystem's log level and in-memory level (src/common/subsys.h).
     static func debugOptions(at level: CephRelease) -> [ConfigOption] {
-        debugLevels.split(separator: " ").compactMap { entry in
-            var entry = entry
-            guard entry.takeReleases(at: level) else { return nil }
-            let part = entry.prefix { $0 != ":" }
-            var option = ConfigOption("debug_\(part)", type: .str, level: .advanced)
-            option.flags = .runtime
-            option.summary = "log verbosity of the \(part) subsystem"
-            option.details = debugDetails
-            option.defaultValue = .string(String(entry[part.endIndex...].dropFirst()))
-            option.check = .debugLevel
-            return option
-        }
+        debugEntries.compactMap { debugOption($0, at: level) }
     }
+
+    static func debugOption(named name: String, at level: CephRelease) -> ConfigOption? {
+        guard name.hasPrefix("debug_") else { return nil }
+        let subsystem = name.utf8.dropFirst("debug_".utf8.count)
+        // An entry ends with its subsystem and its levels.
+        let entry = debugEntries.first {
+            $0.utf8.split(separator: UInt8(ascii: ":")).dropLast().last?.elementsEqual(subsystem) == true
+        }
+        return entry.flatMap { debugOption($0, at: level) }
+    }
+
+    private static func debugOption(_ entry: Substring, at level: CephRelease) -> ConfigOption? {
+        var entry = entry
+        guard entry.takeReleases(at: level) else { return nil }
+        let part = entry.prefix { $0 != ":" }
+        var option = ConfigOption("debug_\(part)", type: .str, level: .advanced)
+        option.flags = .runtime
+        option.summary = "log verbosity of the \(part) subsystem"
+        option.details = debugDetails
+        option.defaultValue = .string(String(entry[part.endIndex...].dropFirst()))
+        option.check = .debugLevel
+        return option
+    }
+
+    private static let debugEntries = debugLevels.utf8.split(separator: UInt8(ascii: " ")).map(Substring.init)
 
     private static let debugDetails = """
         Give LOG or LOG/MEMORY, each from 0 to 99; higher is more verbose. Entries up to LOG are written to \

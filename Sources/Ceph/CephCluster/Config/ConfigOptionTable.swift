@@ -17,13 +17,9 @@ public final class ConfigOptionTable: Sendable {
     }
 
     private let level: CephRelease
-    private let cache: Mutex<Cache>
+    private let cache = Mutex(Cache())
 
-    private init(_ level: CephRelease) {
-        self.level = level
-        let options = (Self.debugOptions(at: level) + Self.own).map { ($0.name, $0) }
-        cache = Mutex(Cache(byName: Dictionary(options, uniquingKeysWith: { first, _ in first })))
-    }
+    private init(_ level: CephRelease) { self.level = level }
 
     /// All options sorted by name, including the `debug_*` options that `config ls` leaves out.
     public var sorted: [ConfigOption] {
@@ -46,10 +42,16 @@ public final class ConfigOptionTable: Sendable {
     public func option(named name: String) -> ConfigOption? {
         cache.withLock { cache in
             if let option = cache.byName[name] { return option }
-            let option = Self.index.lines(of: name).flatMap { Self.parse($0, at: level).first }
+            let option = parseOption(named: name)
             cache.byName[name] = option
             return option
         }
+    }
+
+    private func parseOption(named name: String) -> ConfigOption? {
+        if let lines = Self.index.lines(of: name) { return Self.parse(lines, at: level).first }
+        if let lines = Self.own.lines(of: name) { return Self.parse(lines, at: .pacific).first }
+        return Self.debugOption(named: name, at: level)
     }
 
     /// An option's definition in any release, trying the oldest first, because options are set before the
@@ -68,8 +70,9 @@ public final class ConfigOptionTable: Sendable {
     private static let index = DeclarationIndex(OptionDeclarations.all)
 
     /// Options that only swift-ceph-mon has. Lists of all options leave them out.
-    static let own = parse(
-        """
+    private static let own = DeclarationIndex([ownDeclarations])
+
+    private static let ownDeclarations = """
         mon_fast_failover bool advanced !runtime @mon =true
          call an election immediately when a lost monitor's host refuses connections
           The monitor's process is probably gone. Because a firewall can refuse connections too, the new \
@@ -98,5 +101,5 @@ public final class ConfigOptionTable: Sendable {
          allow osdmap updates even if OSDs have seen newer epochs than the monitors have
           This happens after a backup is restored. OSDs delete every pool that the restored osdmap lacks, so by \
         default osdmap updates are frozen as soon as an OSD reports a newer epoch.
-        """, at: .pacific)
+        """
 }

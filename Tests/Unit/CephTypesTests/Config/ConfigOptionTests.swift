@@ -97,6 +97,16 @@ struct ConfigOptionTests {
         #expect(ConfigFixtures.hash(table.listedNames.map { $0 + "\n" }.joined()) == real.order)
     }
 
+    @Test(.tier(.slow), arguments: [CephRelease.pacific, .reef, .tentacle])
+    func `a lookup by name finds exactly the options of the release`(_ release: CephRelease) {
+        let table = ConfigOptionTable.at(release)
+        let listed = Dictionary(uniqueKeysWithValues: table.sorted.map { ($0.name, $0) })
+        let names = [CephRelease.pacific, .tentacle].flatMap { ConfigOptionTable.at($0).sorted.map(\.name) }
+        for name in Set(names + ["", "debug_", "debug_+reef", "debug_mon:1", "mon_leas", "mon_lease float"]) {
+            #expect(table.option(named: name) == listed[name], "\(name)")
+        }
+    }
+
     @Test(arguments: ["mon_lease", "log_max_recent", "rgw_crypt_vault_auth", "debug_mon"])
     func `config help equals Ceph's except for the descriptions`(_ name: String) throws {
         let option = try #require(ConfigOptionTable.option(named: name))
