@@ -6,23 +6,24 @@ extension CommandLineMatcher {
     /// Creates a matcher from a cluster's reply to `get_command_descriptions`.
     /// - Throws: `DecodingError`
     package init(describedBy answer: ByteBuffer) throws {
-        try self.init(describedBy: answer, startingWith: "")
+        try self.init(describedBy: Data(answer.readableBytesView))
     }
 
     /// Matches one command line against a cluster's reply to `get_command_descriptions`.
     ///
-    /// Only the commands that start with its first word are decoded, unless a mismatch has to be explained.
+    /// Only the descriptions that contain its first word are decoded, unless a mismatch has to be explained.
     /// - Throws: `DecodingError`, or ``CommandError`` if no command fits.
     package static func match(_ typed: [String], describedBy answer: ByteBuffer) throws -> CommandArguments {
         let start = typed.first?.split(separator: " ").first ?? ""
-        return try (try? Self(describedBy: answer, startingWith: String(start)).match(typed))
+        let related = answer.withUnsafeReadableBytes {
+            JSONFilter.object($0, withStringsStarting: Array(start.utf8))
+        }
+        return try (try? Self(describedBy: Data(related)).match(typed))
             ?? Self(describedBy: answer).match(typed)
     }
 
-    private init(describedBy answer: ByteBuffer, startingWith start: String) throws {
-        let described = try JSONDecoder().decode(
-            DescribedCommands.self, from: Data(answer.readableBytesView), configuration: start
-        ).commands
+    private init(describedBy json: Data) throws {
+        let described = try JSONDecoder().decode([String: DescribedCommand].self, from: json)
         // Sort the keys numerically (cmd999 before cmd1000), because the order breaks ties between matches.
         let sorted = described.sorted { ($0.key.utf8.count, $0.key) < ($1.key.utf8.count, $1.key) }
         self.init(
@@ -32,31 +33,6 @@ extension CommandLineMatcher {
                     module: command.module ?? "", requiredPermissions: command.perm ?? "",
                     flags: CommandDescription.Flags(rawValue: command.flags ?? 0))
             })
-    }
-}
-
-/// The commands whose signatures start with a given text, by their keys in the reply.
-private struct DescribedCommands: DecodableWithConfiguration {
-    private struct Key: CodingKey {
-        let stringValue: String
-        var intValue: Int? { nil }
-
-        init(stringValue: String) { self.stringValue = stringValue }
-        init?(intValue: Int) { nil }
-    }
-
-    private(set) var commands: [String: DescribedCommand] = [:]
-
-    init(from decoder: any Decoder, configuration start: String) throws {
-        let all = try decoder.container(keyedBy: Key.self)
-        for key in all.allKeys {
-            if !start.isEmpty {
-                var signature = try all.nestedContainer(keyedBy: Key.self, forKey: key)
-                    .nestedUnkeyedContainer(forKey: Key(stringValue: "sig"))
-                guard try signature.decode(DescribedCommand.Part.self).text.hasPrefix(start) else { continue }
-            }
-            commands[key.stringValue] = try all.decode(DescribedCommand.self, forKey: key)
-        }
     }
 }
 

@@ -26,8 +26,14 @@ package struct CommandSignature: Sendable {
 
     /// The words before the first parameter of a signature.
     package static func prefix(of text: String) -> String {
-        guard let first = text.firstIndex(of: "=") else { return text }
-        return String(text[..<(text[..<first].lastIndex(of: " ") ?? text.startIndex)])
+        var text = text
+        let prefix = text.withUTF8 { bytes in
+            bytes.firstIndex(of: UInt8(ascii: "=")).map { first in
+                let end = bytes[..<first].lastIndex(of: UInt8(ascii: " ")) ?? 0
+                return String(decoding: UnsafeBufferPointer(rebasing: bytes[..<end]), as: UTF8.self)
+            }
+        }
+        return prefix ?? text
     }
 
     package var parameters: [CommandParameter] {

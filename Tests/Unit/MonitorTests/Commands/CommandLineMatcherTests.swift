@@ -54,6 +54,31 @@ import Testing
         #expect(count > 900)
     }
 
+    @Test(.tier(.slow), arguments: 0..<3)
+    func `decoding only related commands changes no match`(index: Int) throws {
+        let release = Self.releases[index]
+        let described = ByteBuffer(bytes: try Fixtures.data("commands/\(release.file)"))
+        let all = try CommandLineMatcher(describedBy: described)
+        let typed = try Self.lines("typed.tsv").map { $0[1].split(separator: " ").map(String.init) }
+        let onePerFamily = Dictionary(typed.filter { (try? all.match($0)) != nil }.map { ($0[0], $0) }) { $1 }
+        for words in onePerFamily.values {
+            #expect(try CommandLineMatcher.match(words, describedBy: described) == all.match(words))
+        }
+        #expect(onePerFamily.count > 20)
+    }
+
+    @Test(arguments: [
+        (#"{"a":{"sig":["osd"]},"b":["mon","x"], "c":"osdmap"}"#, #"{"a":{"sig":["osd"]}, "c":"osdmap"}"#),
+        (#"{"a":"\"osd\",}","b":["\\","osd"]}"#, #"{"b":["\\","osd"]}"#),
+        (#"{"a":"the osd"}"#, "{}"), (#"{"a":"osd\"#, "{}"), (#"]]"osd",{"#, "{}"), (#"""#, "{}"), ("", "{}"),
+    ])
+    func `the filter keeps whole members, also of malformed text`(text: String, kept: String) {
+        let filtered = Array(text.utf8).withUnsafeBytes {
+            JSONFilter.object($0, withStringsStarting: Array("osd".utf8))
+        }
+        #expect(String(decoding: filtered, as: UTF8.self) == kept)
+    }
+
     @Test(arguments: [
         ("osd pool create p --pgnum 8", "there is no option --pgnum; did you mean --pg-num?"),
         ("osd pool create p --pg-num", "--pg-num needs a value"),
