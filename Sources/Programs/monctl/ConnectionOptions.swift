@@ -5,6 +5,9 @@ import SystemSupport
 
 /// The options that select the cluster, the key and the timeouts.
 struct ConnectionOptions: ParsableArguments {
+    static let defaultName = "client.admin"
+    static let defaultCluster = "ceph"
+
     @Option(
         name: [.short, .long],
         help: ArgumentHelp("The configuration file. (default: /etc/ceph/CLUSTER.conf)", valueName: "file"))
@@ -13,9 +16,9 @@ struct ConnectionOptions: ParsableArguments {
         name: [.short, .long],
         help: ArgumentHelp(
             "The entity to authenticate as; '--id x' means '--name client.x'.", valueName: "entity"))
-    var name = "client.admin"
+    var name = Self.defaultName
     @Option(help: ArgumentHelp("The cluster name, used in default paths.", valueName: "name"))
-    var cluster = "ceph"
+    var cluster = Self.defaultCluster
     @Option(
         name: [.short, .long], help: ArgumentHelp("The keyring file. Overrides ceph.conf.", valueName: "file")
     )
@@ -82,5 +85,5 @@ struct ConnectionOptions: ParsableArguments {
 
 /// Returns the value of an environment variable, or nil if it is unset or empty.
 func environmentVariable(_ name: String) -> String? {
-    Invocation.environment[name].flatMap { $0.isEmpty ? nil : $0 }
+    Invocation.variable(name).flatMap { $0.isEmpty ? nil : $0 }
 }

@@ -1,5 +1,6 @@
 import ArgumentParser
 import BuildIdentity
+import CLinux
 import CephCommands
 import ClusterClient
 import Glibc
@@ -50,6 +51,8 @@ struct Monctl: AsyncParsableCommand {
     /// tables. That takes as long as a whole command.
     static func main() {
         StandardStream.occupyClosed()
+        // A thread's own arena grows by one system call per page, and the threads seldom allocate at the same time.
+        _ = mallopt(M_ARENA_MAX, 1)
         Task.detached(priority: .medium) {
             await runCommandLine()
             exit()
@@ -59,9 +62,9 @@ struct Monctl: AsyncParsableCommand {
 
     private static func runCommandLine() async {
         do {
-            let arguments = try OptionOrder.sorted(
+            let (options, words) = try OptionOrder.sorted(
                 Array(Invocation.arguments.dropFirst()), after: environmentVariable("CEPH_ARGS"))
-            var command = try parseCommand(arguments)
+            var command = try CephCommand.plain(words, options: options) ?? parseCommand(options + words)
             if var command = command as? any AsyncParsableCommand {
                 try await command.run()
             } else {

@@ -22,10 +22,13 @@ enum OptionOrder {
     ]
 
     /// - Parameter environment: `CEPH_ARGS`. Its options come first, so that the command line overrides them.
-    static func sorted(_ arguments: [String], after environment: String?) throws -> [String] {
+    /// - Returns: the global options, each as `--NAME` or `--NAME=VALUE`, and all other words.
+    static func sorted(
+        _ arguments: [String], after environment: String?
+    ) throws -> (options: [String], words: [String]) {
         let others = (environment ?? "").split(whereSeparator: \.isCephSpace).map(String.init)
         let (first, last) = (try split(others), try split(arguments))
-        return first.options + last.options + last.words + first.words
+        return (first.options + last.options, last.words + first.words)
     }
 
     private static func split(_ arguments: [String]) throws -> (options: [String], words: [String]) {

@@ -72,7 +72,7 @@ struct MonstoreTool: ParsableCommand {
             StoreSettings.shared = arguments.store
             try ArchiveOptions.validate()
             if let help = Overview.text(for: arguments.normalized) { return Terminal.print(help) }
-            var command = try parseAsRoot(arguments.normalized)
+            var command = try Ask.plain(arguments.normalized) ?? parseAsRoot(arguments.normalized)
             try arguments.output?.redirect(sparing: arguments.store.path)
             (command as? any StoreWritingCommand)?.adoptStoreConventions()
             if let warning = arguments.store.path.flatMap({ try? MonitorDirectory(path: $0) })?.scratchWarning

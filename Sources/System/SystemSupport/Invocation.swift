@@ -14,9 +14,14 @@ package enum Invocation {
         return Dictionary(pairs.filter { $0.count == 2 }.map { ($0[0], $0[1]) }) { first, _ in first }
     }
 
+    /// The value of one environment variable, without converting all others.
+    package static func variable(_ name: String) -> String? {
+        getenv(name).map { String(cephCString: $0) }
+    }
+
     /// The configuration file that `CEPH_CONF` names. As in Ceph, that may be a list, of which the first existing file counts.
     package static var cephConfiguration: String? {
-        guard let list = environment["CEPH_CONF"], !list.isEmpty else { return nil }
+        guard let list = variable("CEPH_CONF"), !list.isEmpty else { return nil }
         let paths = list.split(separator: ",").map(String.init)
         return ([list] + paths).first(where: FileSystem.exists) ?? paths.first
     }

@@ -27,7 +27,7 @@ package struct OpenFile: ~Copyable, Sendable {
     }
 
     package init(_ stream: StandardStream) {
-        path = "standard \(stream)"
+        path = stream.name
         descriptor = FileDescriptor(rawValue: stream.rawValue)
         isOwned = false
     }

@@ -4,6 +4,15 @@ import Glibc
 package enum StandardStream: Int32, Sendable {
     case input, output, error
 
+    /// Interpolating the case would use reflection, which costs a short program a tenth of its CPU time.
+    var name: String {
+        switch self {
+        case .input: "standard input"
+        case .output: "standard output"
+        case .error: "standard error"
+        }
+    }
+
     package var isTerminal: Bool { isatty(rawValue) == 1 }
 
     /// Occupies the streams that the caller has closed, with descriptors on which reads and writes still fail.
