@@ -1,3 +1,5 @@
+import Synchronization
+
 /// The cipher of `aes256k` keys: AES256-CTS-HMAC-SHA384-192 (RFC 8009, src/auth/Crypto.cc of 20.2.4).
 ///
 /// A message is a 16-byte random confounder and the plaintext, encrypted in CBC mode with a zero IV and
@@ -21,6 +23,34 @@ struct AES256K: Sendable {
             key: try Self.derive(from: secret, usage: usage, purpose: 0xaa, size: Self.secretSize),
             initialVector: Self.zeros)
         integrityKey = try Self.derive(from: secret, usage: usage, purpose: 0x55, size: Self.codeSize)
+    }
+
+    private struct Origin: Hashable {
+        let secret: [UInt8]
+        let usage: UInt32
+
+        /// An array would hash its bytes one by one.
+        func hash(into hasher: inout Hasher) {
+            secret.withUnsafeBytes { hasher.combine(bytes: $0) }
+            hasher.combine(usage)
+        }
+    }
+
+    /// The recently derived keys: at most ``cacheCapacity``, after which the cache starts empty again.
+    private static let cache = Mutex<[Origin: AES256K]>([:])
+    private static let cacheCapacity = 128
+
+    /// The cipher for one key usage. A derivation costs more than sealing a ticket, and every authentication seals a dozen
+    /// records with the same few keys.
+    static func cached(secret: [UInt8], usage: UInt32) throws(OpenSSLError) -> AES256K {
+        let origin = Origin(secret: secret, usage: usage)
+        if let cipher = cache.withLock({ $0[origin] }) { return cipher }
+        let cipher = try AES256K(secret: secret, usage: usage)
+        cache.withLock { cache in
+            if cache.count >= cacheCapacity { cache.removeAll(keepingCapacity: true) }
+            cache[origin] = cipher
+        }
+        return cipher
     }
 
     /// `KDF-HMAC-SHA2` with a single round: the number 1, usage and purpose, a zero byte, the size in bits.

@@ -54,7 +54,7 @@ extension CryptoKey {
         guard case .aes256k = try cipher() else { return try encryptAES(plain) }
         let confounder = random.bytes(AES256K.blockSize)
         do {
-            let cipher = try AES256K(secret: secret, usage: usage.rawValue)
+            let cipher = try AES256K.cached(secret: secret, usage: usage.rawValue)
             return ByteBuffer(bytes: try cipher.encrypt(plain.byteArray, confounder: confounder))
         } catch {
             throw AuthError(AuthError.inputOutput, "\(error)")
@@ -90,7 +90,7 @@ extension CryptoKey {
             case .none: return sealed
             case .aes(let cipher): return try Self.decryptAES(sealed, cipher)
             case .aes256k:
-                let cipher = try AES256K(secret: secret, usage: usage.rawValue)
+                let cipher = try AES256K.cached(secret: secret, usage: usage.rawValue)
                 guard let plain = try cipher.decrypt(sealed.byteArray) else {
                     throw AuthError(
                         AuthError.notPermitted, "cannot decrypt \(count) bytes: wrong key or corrupt data")

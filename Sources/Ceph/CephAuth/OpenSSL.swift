@@ -8,6 +8,11 @@ package enum OpenSSL {
         OPENSSL_init_crypto(
             UInt64(OPENSSL_INIT_NO_LOAD_CONFIG | OPENSSL_INIT_NO_ATEXIT), nil) == 1
 
+    /// Looks up a cipher. Keep the result, because the lookup takes longer than encrypting a short message.
+    package static func cipher(named name: String) -> OpaquePointer? {
+        isReady ? EVP_CIPHER_fetch(nil, name, nil) : nil
+    }
+
     /// Compares in constant time for inputs of equal length.
     package static func areEqual(_ left: some Collection<UInt8>, _ right: some Collection<UInt8>) -> Bool {
         let (left, right) = (Array(left), Array(right))
@@ -61,20 +66,15 @@ struct AESCBC {
     let key: [UInt8]
     let initialVector: [UInt8]
 
-    /// The ciphers are cached, because looking one up takes OpenSSL longer than encrypting a short message.
-    private nonisolated(unsafe) static let aes128 = fetch("AES-128-CBC")
-    private nonisolated(unsafe) static let aes256 = fetch("AES-256-CBC")
-
-    private static func fetch(_ name: String) -> OpaquePointer? {
-        OpenSSL.isReady ? EVP_CIPHER_fetch(nil, name, nil) : nil
-    }
+    private nonisolated(unsafe) static let aes128 = OpenSSL.cipher(named: "AES-128-CBC")
+    private nonisolated(unsafe) static let aes256 = OpenSSL.cipher(named: "AES-256-CBC")
 
     func encrypt(_ plain: [UInt8]) throws(OpenSSLError) -> [UInt8] { try run(plain, isEncrypting: true) }
 
     func decrypt(_ sealed: [UInt8]) throws(OpenSSLError) -> [UInt8] { try run(sealed, isEncrypting: false) }
 
     private func run(_ input: [UInt8], isEncrypting: Bool) throws(OpenSSLError) -> [UInt8] {
-        let operation = isEncrypting ? "encrypting \(input.count) bytes" : "decrypting \(input.count) bytes"
+        var operation: String { "\(isEncrypting ? "encrypting" : "decrypting") \(input.count) bytes" }
         guard initialVector.count == Self.blockSize, key.count == 16 || key.count == 32,
             input.count.isMultiple(of: Self.blockSize), let size = Int32(exactly: input.count),
             let cipher = key.count == 16 ? Self.aes128 : Self.aes256, let context = EVP_CIPHER_CTX_new()

@@ -61,6 +61,16 @@ struct AES256KTests {
         #expect(try cipher.decrypt(Self.bytes(message)) == plain)
     }
 
+    @Test func `A cached cipher belongs to its secret and usage, also after the cache has filled`() throws {
+        let confounder = [UInt8](repeating: 7, count: 16)
+        for number in (0..<200).flatMap({ [$0, $0 / 2] }) {
+            let secret = [UInt8](repeating: 1, count: 31) + [UInt8(number / 2)]
+            let usage = UInt32(number % 2)
+            let cached = try AES256K.cached(secret: secret, usage: usage).encrypt([1], confounder: confounder)
+            #expect(try cached == AES256K(secret: secret, usage: usage).encrypt([1], confounder: confounder))
+        }
+    }
+
     @Test func `Plaintexts of any length round-trip, and every flipped bit is detected`() throws {
         var random = SeededRandom(seed: 8009)
         let cipher = try AES256K(secret: secret, usage: usage)

@@ -22,15 +22,16 @@ final class GCMContext: @unchecked Sendable {
 
     /// OpenSSL takes the sizes of its pieces as Int32.
     private static let pieceSize = 1 << 30
+    private nonisolated(unsafe) static let cipher = OpenSSL.cipher(named: "AES-128-GCM")
     private let context: OpaquePointer
 
     init(key: ArraySlice<UInt8>, isSealing: Bool) throws(WireError) {
-        guard OpenSSL.isReady, key.count == 16, let context = EVP_CIPHER_CTX_new() else {
+        guard let cipher = Self.cipher, key.count == 16, let context = EVP_CIPHER_CTX_new() else {
             throw WireError("cannot create an OpenSSL cipher context")
         }
         self.context = context
         let isSet = key.withUnsafeBufferPointer {
-            EVP_CipherInit_ex(context, EVP_aes_128_gcm(), nil, $0.baseAddress, nil, isSealing ? 1 : 0) == 1
+            EVP_CipherInit_ex(context, cipher, nil, $0.baseAddress, nil, isSealing ? 1 : 0) == 1
         }
         guard isSet else { throw WireError("OpenSSL has no AES-128-GCM") }
     }
