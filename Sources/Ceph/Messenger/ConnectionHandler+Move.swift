@@ -11,19 +11,22 @@ import SystemSupport
 /// handler continues the protocol where this handler stopped.
 extension ConnectionHandler {
     func moveIfDue() {
-        guard mustMove, !isMoving, !isDetached, let context else { return }
+        guard mustMove, !isMoving, !isDetached, let context, !mayStay else { return }
         // A throttle or the arrival budget refers to this socket until its message is admitted.
         guard !isPaused, admission == nil, admitted == nil, arrival?.isHeldBack != true else { return }
+        // The end of the write, or the map slot, calls this method again.
+        guard unfinishedWrites == 0, !awaitsMapSlot else { return }
         isMoving = true
         let transport = Transport(self, on: context.channel)
         // Move asynchronously: the channel may be in the middle of a read.
-        let moveSoon: @Sendable () -> Void = {
-            transport.channel.eventLoop.execute { transport.run { $0.move() } }
-        }
-        guard unfinishedWrites > 0 else { return moveSoon() }
-        context.channel.setOption(.autoRead, value: false).whenFailure { _ in }
-        // This empty write completes only after all earlier writes.
-        context.writeAndFlush(wrapOutboundOut(ByteBuffer())).whenComplete { _ in moveSoon() }
+        context.eventLoop.execute { transport.run { $0.move() } }
+    }
+
+    /// A move costs a sixth of an authentication, and most clients leave after one command. A young socket therefore stays
+    /// while it has no unauthenticated neighbor, unless the dispatcher's loop would take it.
+    private var mayStay: Bool {
+        guard isYoung, connection.peerType != .mon, messenger.isDispatcherLoopFull else { return false }
+        return !messenger.sockets.hasUnauthenticated
     }
 
     private func move() {
@@ -35,7 +38,6 @@ extension ConnectionHandler {
                 0,
                 "\(connection) stays on the event loop for unauthenticated peers: \(Errno.last)"
             )
-            context.channel.setOption(.autoRead, value: true).whenFailure { _ in }
             needsFlush = true
             return process()
         }

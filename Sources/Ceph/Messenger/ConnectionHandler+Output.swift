@@ -9,6 +9,20 @@ extension ConnectionHandler {
     /// The buffer capacity kept for the next output. It is small for clients, of which there are thousands.
     private var retainedCapacity: Int { isLossless ? 256 << 10 : 1024 }
 
+    /// Takes the peer's banner if it has arrived with the connection. The answer then shares a write with this side's
+    /// banner, which saves a round trip. The channel reports errors and the end of the socket.
+    func readGreeting() -> ByteBuffer? {
+        guard let descriptor else { return nil }
+        var bytes = ByteBuffer()
+        bytes.writeWithUnsafeMutableBytes(minimumWritableBytes: Self.bannerSize) {
+            max(recv(descriptor, $0.baseAddress, Self.bannerSize, Int32(MSG_DONTWAIT)), 0)
+        }
+        return bytes.readableBytes > 0 ? bytes : nil
+    }
+
+    /// The size of the banner of msgr v2, with its features.
+    private static let bannerSize = 26
+
     func writeOutput() {
         guard !isMoving, let context, var bytes = wire.takeOutput() else { return }
         lastActivity = .now()
@@ -25,7 +39,10 @@ extension ConnectionHandler {
         }
         unfinishedWrites += 1
         let written = context.eventLoop.makePromise(of: Void.self)
-        written.futureResult.assumeIsolated().whenComplete { _ in self.unfinishedWrites -= 1 }
+        written.futureResult.assumeIsolated().whenComplete { _ in
+            self.unfinishedWrites -= 1
+            self.moveIfDue()
+        }
         context.writeAndFlush(wrapOutboundOut(bytes), promise: written)
     }
 }

@@ -29,10 +29,12 @@ final class ConnectionHandler: ChannelInboundHandler {
     var needsFlush = false
     var isPaused = false
     var isDetached = false
-    /// Whether the socket is about to change its event loop. Nothing is read from it then, and nothing written.
+    /// Whether the socket is about to change its event loop. No event is handled then, and nothing is written.
     var isMoving = false
     /// Whether the peer has authenticated but its socket is still on the event loop for unauthenticated peers.
     var mustMove = false
+    /// Whether the timeout for the handshake has not expired yet.
+    var isYoung = true
     var lastActivity = NIODeadline.now()
     var hasBegun = false
     private var isAcknowledgementDue = false
@@ -106,12 +108,14 @@ final class ConnectionHandler: ChannelInboundHandler {
         registerUnauthenticated(transport)
         watch(after: messenger.configuration.readyTimeout)
         wire.start()
+        if isServer, let greeting = readGreeting() { receive(greeting) }
         writeOutput()
     }
 
-    func channelRead(context: ChannelHandlerContext, data: NIOAny) {
+    func channelRead(context: ChannelHandlerContext, data: NIOAny) { receive(unwrapInboundIn(data)) }
+
+    private func receive(_ bytes: ByteBuffer) {
         lastActivity = .now()
-        let bytes = unwrapInboundIn(data)
         counters.receivedBytes.add(bytes.readableBytes)
         guard countUnauthenticated(bytes.readableBytes) else { return }
         counters.receiving.measure {

@@ -56,17 +56,16 @@ import Testing
         #expect(peer.connection.requests.current == (10, 1))
     }
 
-    @Test func `a socket that waits to change its event loop is not read when a throttle frees it`() throws {
+    @Test func `a socket that cannot change its event loop is read when a throttle frees it`() throws {
         let monitor = BudgetedMonitor { $0.maximumRequests = 1 }
         let peer = try monitor.open()
         try peer.send(peer.message(1), peer.message(2))
-        peer.stall()
-        peer.connection.send(ping(1))
-        try peer.exchange()
         peer.handler.mustMove = true
         monitor.releaseMessages()
+        try peer.exchange()
         #expect(monitor.tids == [1, 2])
-        #expect(!peer.isRead)
+        #expect(!peer.handler.mustMove)
+        #expect(peer.isRead)
     }
 
     @Test func `only the messages of an authenticated peer take throttle capacity`() throws {

@@ -19,6 +19,7 @@ struct TestNetwork {
     func monitor(
         _ rank: Int64, _ dispatcher: Recorder, at addresses: EntityAddressVector = TestAddress.anyPorts,
         unauthenticatedGroup: any EventLoopGroup = Self.unauthenticatedGroup,
+        dispatcherLoop: (any EventLoop)? = nil,
         _ change: (inout MessengerConfiguration) -> Void = { _ in }
     ) async throws -> Messenger {
         var configuration = MessengerConfiguration.monitor(
@@ -28,7 +29,7 @@ struct TestNetwork {
         change(&configuration)
         let messenger = Messenger(
             group: Self.group, unauthenticatedGroup: unauthenticatedGroup, configuration: configuration,
-            dispatcher: dispatcher)
+            dispatcher: dispatcher, dispatcherLoop: dispatcherLoop)
         try await messenger.bind(addresses)
         return messenger
     }

@@ -73,6 +73,40 @@ import Testing
         try await unauthenticated.shutdownGracefully()
     }
 
+    @Test(arguments: [false, true])
+    func `a lone client stays until it is old or has a neighbor`(hasNeighbor: Bool) async throws {
+        let unauthenticated = MultiThreadedEventLoopGroup(numberOfThreads: 1)
+        let (served, heard, network) = (Recorder(echoes: true), Recorder(), TestNetwork())
+        let own = TestNetwork.group.next()
+        let monitor = try await network.monitor(
+            0, served, unauthenticatedGroup: unauthenticated, dispatcherLoop: own
+        ) { $0.readyTimeout = hasNeighbor ? .hours(1) : .seconds(3) }
+        monitor.counters(of: own).activeConnections.add(Int(Messenger.dispatcherLoopLimit))
+        let client = network.client(heard)
+        let outgoing = client.connect(to: monitor.ownAddresses, type: .mon)
+        outgoing.send(ping(1))
+        try await heard.wait { $0.tids.count == 1 }
+        let connection = try #require(served.state.withLockedValue { $0.connections.first })
+        func hasMoved() -> Bool {
+            connection.state.withLockedValue { $0.transport }?.channel.eventLoop !== unauthenticated.next()
+        }
+        var neighbor: (any Channel)?
+        if hasNeighbor {
+            #expect(!hasMoved())
+            let address = try #require(monitor.ownAddresses.msgr2).socketAddress()
+            neighbor = try await ClientBootstrap(group: TestNetwork.group).connect(to: address).get()
+            try await eventually("the neighbor is accepted") { monitor.sockets.hasUnauthenticated }
+            outgoing.send(ping(2))
+        }
+        try await eventually("the socket has moved") { hasMoved() }
+        outgoing.send(ping(3))
+        try await heard.wait { $0.tids == (hasNeighbor ? [1, 2, 3] : [1, 3]) }
+        try await neighbor?.close()
+        await client.shutdown()
+        await monitor.shutdown()
+        try await unauthenticated.shutdownGracefully()
+    }
+
     @Test func `monitors and a few others share the dispatcher's loop, and many do not`() async throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
         let own = group.next()

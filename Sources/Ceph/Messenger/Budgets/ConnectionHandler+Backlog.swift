@@ -59,5 +59,6 @@ extension ConnectionHandler {
     func sendMaps(in slot: MapSendQueue.Slot) {
         awaitsMapSlot = false
         flush(slot: slot)
+        moveIfDue()
     }
 }

@@ -113,12 +113,19 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
 
     func messengerReady(_ connection: Connection) {
         connections.withLockedValue { $0[connection.id] = connection }
-        unopened.withLockedValue { $0[connection.id] = connection }
-        loop.execute { [self] in openSession(connection.id) }
+        let count = unopened.withLockedValue { unopened in
+            unopened[connection.id] = connection
+            return unopened.count
+        }
+        // A client's first message follows at once and opens its session, which saves a wake-up. If the client stays
+        // silent, the next connection opens both sessions.
+        guard count > 1 || connection.peerType == .mon else { return }
+        loop.execute { [self] in
+            for id in unopened.withLockedValue({ $0.keys.sorted() }) { openSession(id) }
+        }
     }
 
-    /// Opens a connection's session unless that has been done. A delivery under way may take the first
-    /// message from the queue before the loop gets to open the session.
+    /// Opens a connection's session unless that has been done.
     private func openSession(_ id: UInt64) {
         guard let connection = unopened.withLockedValue({ $0.removeValue(forKey: id) }) else { return }
         let session = Session(
@@ -254,6 +261,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     func reset(_ connection: Connection, _ kind: ResetKind) {
         if kind == .lossy {
             connections.withLockedValue { _ = $0.removeValue(forKey: connection.id) }
+            unopened.withLockedValue { _ = $0.removeValue(forKey: connection.id) }
             waiting.drop(lane: .connection(connection.id))
         }
         loop.execute { [self] in
