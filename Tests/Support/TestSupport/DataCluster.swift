@@ -84,6 +84,9 @@ package final class DataCluster {
         osd_data = $run_dir/$name
         keyring = $run_dir/$name/keyring
         bluestore_block_size = 4294967296
+        # Keeps RocksDB off the blocks of objects, which avoids the stale deferred writes of docs/ceph-problems.md.
+        bluestore_block_db_create = true
+        bluestore_block_db_size = 4294967296
         bluestore_cache_autotune = false
         bluestore_cache_size = 33554432
         # A host has only so many for all its OSDs (fs.aio-max-nr).

@@ -20,10 +20,10 @@ final class ModelChecker {
             "--max-in-flight", "2", "--size", "65536", "--min-stride-size", "8192", "--max-stride-size",
             "16384",
         ]
-        var weights = [
-            "read": 20, "append": 8, "delete": 2, "copy_from": 2, "snap_create": 1, "snap_remove": 1,
-            "rollback": 2,
-        ]
+        var weights = ["read": 20, "append": 8, "delete": 2, "snap_create": 1, "rollback": 2]
+        // Each operation would trigger a bug of Ceph's OSDs in the other kind of pool (docs/ceph-problems.md): a copy leaves
+        // stale omap keys on a replica, and a snapshot trim aborts a shard whose log is empty.
+        if pool.kind == .erasure { weights["copy_from"] = 2 } else { weights["snap_remove"] = 1 }
         if pool.changes == .whole { words.append("--ec-pool") } else { weights["write"] = 12 }
         if pool.kind == .erasure { words.append("--no-omap") }
         // A pool has either its own snapshots or those of clients.

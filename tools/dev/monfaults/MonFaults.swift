@@ -24,6 +24,10 @@ struct MonFaults: ParsableCommand {
             at the end, and every OSD accepted the monitors' maps. Each cluster has its own network and PID \
             namespaces, so several can run in parallel. Needs root.
 
+            The runs avoid three bugs of Ceph's OSDs: no snapshot of an erasure-coded pool is removed, no object with \
+            omap keys is replaced by a copy, and RocksDB has its own device. Only a shortened read of an erasure-coded \
+            object is excused, by its exact bytes.
+
             With `--share 5`, five consecutive runs reuse one cluster, which saves setup time. A run then depends on \
             the earlier runs on its cluster, so include them to reproduce a failure.
             """)
