@@ -39,8 +39,8 @@ def root_from(script: str, *arguments: str) -> Root:
     return Root(Path(result.stdout.strip()))
 
 
-def ceph_root(release: str) -> Root:
-    return root_from("tools/dev/ceph-root", release)
+def ceph_root(release: str, *packages: str) -> Root:
+    return root_from("tools/dev/ceph-root", release, *packages)
 
 
 def mount(target: Path, *arguments: object) -> None:
