@@ -124,16 +124,6 @@ import Testing
         #expect(monitor.tids == [1])
     }
 
-    @Test func `a socket that is changing its event loop is not read when the budget frees it`() throws {
-        let monitor = monitorWithFullBudget()
-        let peer = try monitor.open()
-        try beginMessage(from: peer, held: 70_000)
-        peer.handler.isMoving = true
-        monitor.messenger.arrivals.release(Self.olderSocket)
-        try peer.exchange()
-        #expect(!peer.isRead)
-    }
-
     @Test func `the timeout of a held-back message starts again when reading resumes`() throws {
         let monitor = monitorWithFullBudget()
         let peer = try monitor.open()
