@@ -29,7 +29,7 @@ struct AES256K: Sendable {
         let secret: [UInt8]
         let usage: UInt32
 
-        /// An array would hash its bytes one by one.
+        /// Hashes the secret in one call. An array would hash its bytes one by one.
         func hash(into hasher: inout Hasher) {
             secret.withUnsafeBytes { hasher.combine(bytes: $0) }
             hasher.combine(usage)

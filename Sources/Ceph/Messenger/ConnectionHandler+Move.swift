@@ -14,18 +14,27 @@ extension ConnectionHandler {
         guard mustMove, !isMoving, !isDetached, let context, !mayStay else { return }
         // A throttle or the arrival budget refers to this socket until its message is admitted.
         guard !isPaused, admission == nil, admitted == nil, arrival?.isHeldBack != true else { return }
-        // The end of the write, or the map slot, calls this method again.
-        guard unfinishedWrites == 0, !awaitsMapSlot else { return }
         isMoving = true
         let transport = Transport(self, on: context.channel)
         // Move asynchronously: the channel may be in the middle of a read.
-        context.eventLoop.execute { transport.run { $0.move() } }
+        let moveSoon: @Sendable () -> Void = {
+            transport.channel.eventLoop.execute { transport.run { $0.move() } }
+        }
+        guard unfinishedWrites > 0 else { return moveSoon() }
+        context.channel.setOption(.autoRead, value: false).whenFailure { _ in }
+        // No flush runs from now on, so it cannot notice a peer that does not read.
+        watchBacklog()
+        // This empty write completes only after all earlier writes.
+        context.writeAndFlush(wrapOutboundOut(ByteBuffer())).whenComplete { _ in moveSoon() }
     }
 
-    /// A move costs a sixth of an authentication, and most clients leave after one command. A young socket therefore stays
-    /// while it has no unauthenticated neighbor, unless the dispatcher's loop would take it.
+    /// Whether the move can wait. It costs a sixth of an authentication, and most clients leave after one command.
+    ///
+    /// A client stays only until its first timeout check, while no unauthenticated peer is connected, and while it has
+    /// no partial message or write. It does not stay if the dispatcher's loop has capacity for it.
     private var mayStay: Bool {
-        guard isYoung, connection.peerType != .mon, messenger.isDispatcherLoopFull else { return false }
+        guard !hasPassedCheck, arrival == nil, unfinishedWrites == 0 else { return false }
+        guard connection.peerType != .mon, messenger.isDispatcherLoopFull else { return false }
         return !messenger.sockets.hasUnauthenticated
     }
 
@@ -38,6 +47,7 @@ extension ConnectionHandler {
                 0,
                 "\(connection) stays on the event loop for unauthenticated peers: \(Errno.last)"
             )
+            context.channel.setOption(.autoRead, value: true).whenFailure { _ in }
             needsFlush = true
             return process()
         }
@@ -67,6 +77,7 @@ extension ConnectionHandler {
         watch(after: messenger.configuration.readyTimeout)
         needsFlush = true
         process()
+        awaitRest()
     }
 }
 

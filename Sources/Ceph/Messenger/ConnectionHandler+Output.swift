@@ -9,9 +9,9 @@ extension ConnectionHandler {
     /// The buffer capacity kept for the next output. It is small for clients, of which there are thousands.
     private var retainedCapacity: Int { isLossless ? 256 << 10 : 1024 }
 
-    /// Takes the peer's banner if it has arrived with the connection. The answer then shares a write with this side's
-    /// banner, which saves a round trip. The channel reports errors and the end of the socket.
-    func readGreeting() -> ByteBuffer? {
+    /// Reads the peer's banner if it has arrived with the connection. The reply then shares a write with this side's
+    /// banner, which saves a round trip. The channel reports errors and EOF later.
+    func readEarlyBanner() -> ByteBuffer? {
         guard let descriptor else { return nil }
         var bytes = ByteBuffer()
         bytes.writeWithUnsafeMutableBytes(minimumWritableBytes: Self.bannerSize) {
@@ -39,10 +39,7 @@ extension ConnectionHandler {
         }
         unfinishedWrites += 1
         let written = context.eventLoop.makePromise(of: Void.self)
-        written.futureResult.assumeIsolated().whenComplete { _ in
-            self.unfinishedWrites -= 1
-            self.moveIfDue()
-        }
+        written.futureResult.assumeIsolated().whenComplete { _ in self.unfinishedWrites -= 1 }
         context.writeAndFlush(wrapOutboundOut(bytes), promise: written)
     }
 }

@@ -29,7 +29,7 @@ extension ConnectionHandler {
             return fail(WireError("idle for \(configuration.idleTimeout.nanoseconds / 1_000_000_000) s"))
         }
         watch(after: min(rest, Self.watchPeriod))
-        isYoung = false
+        hasPassedCheck = true
         moveIfDue()
     }
 

@@ -29,12 +29,12 @@ final class ConnectionHandler: ChannelInboundHandler {
     var needsFlush = false
     var isPaused = false
     var isDetached = false
-    /// Whether the socket is about to change its event loop. No event is handled then, and nothing is written.
+    /// Whether the socket is about to change its event loop. Nothing is read from it then, and nothing written.
     var isMoving = false
     /// Whether the peer has authenticated but its socket is still on the event loop for unauthenticated peers.
     var mustMove = false
-    /// Whether the timeout for the handshake has not expired yet.
-    var isYoung = true
+    /// Whether the socket has passed its first timeout check.
+    var hasPassedCheck = false
     var lastActivity = NIODeadline.now()
     var hasBegun = false
     private var isAcknowledgementDue = false
@@ -108,7 +108,7 @@ final class ConnectionHandler: ChannelInboundHandler {
         registerUnauthenticated(transport)
         watch(after: messenger.configuration.readyTimeout)
         wire.start()
-        if isServer, let greeting = readGreeting() { receive(greeting) }
+        if isServer, let banner = readEarlyBanner() { receive(banner) }
         writeOutput()
     }
 

@@ -113,6 +113,7 @@ package final class MonitorDaemon: @unchecked Sendable {
             self.watchForStalls(messenger)
         }.get()
         watchDisk()
+        watchSilentPeers(of: network)
         touchHeartbeatFile(options)
     }
 

@@ -5,7 +5,7 @@ import ArgumentParser
 
 extension CephCommand {
     /// - Parameter options: as ``OptionOrder`` returns them.
-    /// - Returns: nil unless the words are a Ceph command without dashes, and each option takes any text.
+    /// - Returns: nil for a subcommand, a word that begins with a dash, or an option that is a flag or a number.
     static func plain(_ words: [String], options: [String]) -> CephCommand? {
         let subcommands = Monctl.configuration.subcommands.map { $0.configuration.commandName }
         guard let first = words.first, !subcommands.contains(first),

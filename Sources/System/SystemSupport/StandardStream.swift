@@ -4,7 +4,7 @@ import Glibc
 package enum StandardStream: Int32, Sendable {
     case input, output, error
 
-    /// Interpolating the case would use reflection, which costs a short program a tenth of its CPU time.
+    /// The name in messages. Interpolating the case would use reflection, which costs a tenth of a short run.
     var name: String {
         switch self {
         case .input: "standard input"

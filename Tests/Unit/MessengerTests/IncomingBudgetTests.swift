@@ -56,16 +56,17 @@ import Testing
         #expect(peer.connection.requests.current == (10, 1))
     }
 
-    @Test func `a socket that cannot change its event loop is read when a throttle frees it`() throws {
+    @Test func `a socket that waits to change its event loop is not read when a throttle frees it`() throws {
         let monitor = BudgetedMonitor { $0.maximumRequests = 1 }
         let peer = try monitor.open()
         try peer.send(peer.message(1), peer.message(2))
+        peer.stall()
+        peer.connection.send(ping(1))
+        try peer.exchange()
         peer.handler.mustMove = true
         monitor.releaseMessages()
-        try peer.exchange()
         #expect(monitor.tids == [1, 2])
-        #expect(!peer.handler.mustMove)
-        #expect(peer.isRead)
+        #expect(!peer.isRead)
     }
 
     @Test func `only the messages of an authenticated peer take throttle capacity`() throws {
@@ -122,6 +123,16 @@ import Testing
         #expect(peer.isRead)
         try peer.send(rest)
         #expect(monitor.tids == [1])
+    }
+
+    @Test func `a socket that is changing its event loop is not read when the budget frees it`() throws {
+        let monitor = monitorWithFullBudget()
+        let peer = try monitor.open()
+        try beginMessage(from: peer, held: 70_000)
+        peer.handler.isMoving = true
+        monitor.messenger.arrivals.release(Self.olderSocket)
+        try peer.exchange()
+        #expect(!peer.isRead)
     }
 
     @Test func `the timeout of a held-back message starts again when reading resumes`() throws {

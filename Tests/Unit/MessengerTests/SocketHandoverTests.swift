@@ -121,17 +121,21 @@ import Testing
         #expect(scene.monitor.events == [.ready, .message(1)])
     }
 
-    @Test func `a move waits for unfinished writes, and no message is lost`() throws {
+    @Test func `a move waits for unfinished writes, and later output waits for the move`() throws {
         let scene = try Handover()
         scene.link.incoming.valve.isShut = true
         scene.connection.send(ping(1))
         try scene.link.run()
+        let written = scene.handler.writtenBytes
         scene.connection.markAuthenticated()
         scene.link.incoming.channel.isWritable = true
         scene.connection.send(ping(2, size: 30))
+        try scene.handler.wire.writeKeepalive(at: UTime(seconds: 5))
         scene.handler.process()
         try scene.link.run()
         #expect(scene.failedMoves == 0)
+        #expect(scene.handler.writtenBytes == written)
+        #expect(scene.connection.waitingBytes == 30)
         scene.link.incoming.drain()
         try scene.link.run()
         #expect(scene.failedMoves == 1)
@@ -180,17 +184,18 @@ import Testing
         #expect(scene.client.events == [.ready, .message(1)])
     }
 
-    @Test func `a move releases the arrival budget of a partial message`() throws {
+    @Test func `a partial message counts once against the arrival budget after a move`() throws {
         let (scene, descriptors) = (try Handover(), try Descriptors())
         scene.link.outgoing.connection.send(ping(1, size: 100_000))
         scene.client.loop.run()
         let bytes = try scene.link.outgoing.takeOutput()
         try scene.link.incoming.channel.writeInbound(ByteBuffer(bytes.readableBytesView.prefix(80_000)))
-        #expect(scene.monitor.messenger.arrivals.heldBytes > 0)
+        let held = scene.monitor.messenger.arrivals.heldBytes
+        #expect(held > 0)
         scene.connection.markAuthenticated()
         scene.move(with: descriptors.own)
         try scene.awaitArrival()
-        #expect(scene.monitor.messenger.arrivals.heldBytes == 0)
+        #expect(scene.monitor.messenger.arrivals.heldBytes == held)
     }
 
     @Test func `the idle timeout applies after the move`() throws {

@@ -74,13 +74,13 @@ import Testing
     }
 
     @Test(arguments: [false, true])
-    func `a lone client stays until it is old or has a neighbor`(hasNeighbor: Bool) async throws {
+    func `a client stays until its first check or the next peer`(hasNextPeer: Bool) async throws {
         let unauthenticated = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let (served, heard, network) = (Recorder(echoes: true), Recorder(), TestNetwork())
         let own = TestNetwork.group.next()
         let monitor = try await network.monitor(
             0, served, unauthenticatedGroup: unauthenticated, dispatcherLoop: own
-        ) { $0.readyTimeout = hasNeighbor ? .hours(1) : .seconds(3) }
+        ) { $0.readyTimeout = hasNextPeer ? .hours(1) : .seconds(3) }
         monitor.counters(of: own).activeConnections.add(Int(Messenger.dispatcherLoopLimit))
         let client = network.client(heard)
         let outgoing = client.connect(to: monitor.ownAddresses, type: .mon)
@@ -91,7 +91,7 @@ import Testing
             connection.state.withLockedValue { $0.transport }?.channel.eventLoop !== unauthenticated.next()
         }
         var neighbor: (any Channel)?
-        if hasNeighbor {
+        if hasNextPeer {
             #expect(!hasMoved())
             let address = try #require(monitor.ownAddresses.msgr2).socketAddress()
             neighbor = try await ClientBootstrap(group: TestNetwork.group).connect(to: address).get()
@@ -100,7 +100,7 @@ import Testing
         }
         try await eventually("the socket has moved") { hasMoved() }
         outgoing.send(ping(3))
-        try await heard.wait { $0.tids == (hasNeighbor ? [1, 2, 3] : [1, 3]) }
+        try await heard.wait { $0.tids == (hasNextPeer ? [1, 2, 3] : [1, 3]) }
         try await neighbor?.close()
         await client.shutdown()
         await monitor.shutdown()

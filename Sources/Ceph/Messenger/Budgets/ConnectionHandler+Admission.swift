@@ -64,7 +64,7 @@ extension ConnectionHandler {
         continueAdmission()
         guard !isPaused else { return }
         process()
-        guard !isPaused, !isDetached else { return }
+        guard !isPaused, !isMoving, !isDetached else { return }
         context?.channel.setOption(.autoRead, value: true).whenFailure { _ in }
     }
 

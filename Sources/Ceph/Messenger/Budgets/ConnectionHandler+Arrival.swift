@@ -51,6 +51,7 @@ extension ConnectionHandler {
         guard arrival?.isHeldBack == true, !isDetached else { return }
         arrival?.isHeldBack = false
         arrival?.began = .now()
+        guard !isMoving else { return }
         context?.channel.setOption(.autoRead, value: true).whenFailure { _ in }
     }
 

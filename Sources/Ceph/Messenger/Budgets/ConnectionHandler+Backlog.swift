@@ -59,6 +59,5 @@ extension ConnectionHandler {
     func sendMaps(in slot: MapSendQueue.Slot) {
         awaitsMapSlot = false
         flush(slot: slot)
-        moveIfDue()
     }
 }

@@ -113,16 +113,14 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
 
     func messengerReady(_ connection: Connection) {
         connections.withLockedValue { $0[connection.id] = connection }
-        let count = unopened.withLockedValue { unopened in
-            unopened[connection.id] = connection
-            return unopened.count
-        }
-        // A client's first message follows at once and opens its session, which saves a wake-up. If the client stays
-        // silent, the next connection opens both sessions.
-        guard count > 1 || connection.peerType == .mon else { return }
-        loop.execute { [self] in
-            for id in unopened.withLockedValue({ $0.keys.sorted() }) { openSession(id) }
-        }
+        unopened.withLockedValue { $0[connection.id] = connection }
+        // Any other peer's first message follows at once and opens its session, which saves a wake-up.
+        if connection.peerType == .mon { loop.execute { [self] in openSession(connection.id) } }
+    }
+
+    /// Opens the sessions of peers that have sent no message yet.
+    func openWaitingSessions() {
+        for id in unopened.withLockedValue({ $0.keys.sorted() }) { openSession(id) }
     }
 
     /// Opens a connection's session unless that has been done.
