@@ -58,7 +58,7 @@ class Object:
             self.floor = len(self.versions) - 1
 
     def is_shortened(self, found, floor):
-        """Whether a read has the bytes of a concurrent write, but an earlier length. docs/limits.md lists this bug of OSDs."""
+        """Whether a read has the bytes of a concurrent write, but an earlier length. docs/ceph-problems.md lists this bug of OSDs."""
         contents = [content for n, content in self.recent.items() if n >= floor and content]
         return any(digest(new[:len(old)]) == found for n, new in enumerate(contents) for old in contents[:n])
 

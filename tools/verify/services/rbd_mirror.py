@@ -75,6 +75,9 @@ def check(sites: Sites) -> None:
     mirror(east, west)
     east.kill_leader()
     west.kill_leader()
+    if sites.monitors == "ceph":
+        # ceph-mon can refuse a snapshot that it forwards again after an election (docs/ceph-problems.md).
+        east.must("config-key set election over")
     mirror(east, west)
 
     rbd(east, "mirror pool demote images")

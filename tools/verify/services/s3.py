@@ -24,7 +24,8 @@ def start_gateway(site: Site, zone: str) -> None:
 
 def add_gateway(site: Site, zone: str) -> None:
     options = {**OPTIONS, "rgw_zone": zone, "rgw_frontends": f"beast endpoint={ADDRESS}:{PORTS[zone]}"}
-    site.must(*(f"config set client.rgw {name} '{value}'" for name, value in options.items()))
+    # The intervals are unknown to 18.2, which always waits 20 s.
+    site.must(*(f"config set client.rgw {name} '{value}' --force" for name, value in options.items()))
     site.add_bootstrap_key("rgw")
     site.add_user(f"rgw.{zone}", creator="bootstrap-rgw", osd="allow rwx", mon="allow rw")
     start_gateway(site, zone)
