@@ -74,7 +74,9 @@ class Monitors(Cluster):
         history = self._history
         self._switch.create()
         run("ip", "address", "add", "10.9.0.100/24", "dev", self._switch.name)
-        self.create_monitors(self.root.command("ceph-mon"), OPTIONS, [address(name) for name in history.first])
+        # In a store of ceph-mon, swift-ceph-mon would stay at the release of this machine's Ceph.
+        creator = self.root.command("ceph-mon") if self._only_ceph else self._own
+        self.create_monitors(creator, OPTIONS, [address(name) for name in history.first])
         for name in history.first:
             self._start(name, history.is_ceph[name])
         self._gather(history.first)

@@ -42,11 +42,14 @@ admin_socket = $run_dir/$name.asok
 
 
 class Site(Cluster):
-    def create(self, own: list[str], of_ceph: str) -> None:
-        self.create_monitors(self.root.command("ceph-mon"), OPTIONS, [ADDRESS] * 3)
+    def create(self, own: list[str], release: str, of_ceph: str) -> None:
+        # In a store of ceph-mon, swift-ceph-mon would stay at the release of this machine's Ceph.
+        creator = self.root.command("ceph-mon") if of_ceph == "abc" else [*own, "--release", release]
+        self.create_monitors(creator, OPTIONS, [ADDRESS] * 3)
         for name in "abc":
             self.start_daemons(f"mon.{name}", program=() if name in of_ceph else own)
         wait_for("a quorum of three", lambda: self.query("quorum_status")["quorum"] == [0, 1, 2], 90, 0.5)
+        wait_for(f"the release {release}", lambda: self.query("mon dump")["min_mon_release_name"] == release, 30, 0.5)
         self.add_daemon("mgr.x")
         self.create_key("osd.0")
         self.create_osd(0)
@@ -119,6 +122,9 @@ class Sites:
 
     def __post_init__(self) -> None:
         mount_new(self.root / "etc/ceph")
+        if self.release == "reef":
+            # Debian's bcrypt cannot be loaded in the manager of 18.2. All its modules import it, but only the dashboard uses it.
+            mount_new(self.root / "usr/lib/python3/dist-packages/bcrypt")
         self.switch = Switch()
         self.switch.create()
         run("ip", "address", "add", f"{ADDRESS}/24", "dev", self.switch.name)
@@ -126,5 +132,5 @@ class Sites:
     def create(self, name: str = "site") -> Site:
         site = Site(self.directory / name, self.root, str(self.programs / "monctl"))
         (self.root / f"etc/ceph/{name}.conf").symlink_to(site.conf)
-        site.create([str(self.programs / "swift-ceph-mon"), "--release", self.release], CEPH_MONITORS[self.monitors])
+        site.create([str(self.programs / "swift-ceph-mon")], self.release, CEPH_MONITORS[self.monitors])
         return site
