@@ -22,16 +22,16 @@ extension ConnectionHandler {
         }
         guard unfinishedWrites > 0 else { return moveSoon() }
         context.channel.setOption(.autoRead, value: false).whenFailure { _ in }
-        // No flush runs from now on, so it cannot notice a peer that does not read.
+        // Flushes stop during the move, so the check for a peer that does not read starts here.
         watchBacklog()
         // This empty write completes only after all earlier writes.
         context.writeAndFlush(wrapOutboundOut(ByteBuffer())).whenComplete { _ in moveSoon() }
     }
 
-    /// Whether the move can wait. It costs a sixth of an authentication, and most clients leave after one command.
+    /// Whether the move can wait. A move costs a sixth of an authentication, and most clients leave after one command.
     ///
-    /// A client stays only until its first timeout check, while no unauthenticated peer is connected, and while it has
-    /// no partial message or write. It does not stay if the dispatcher's loop has capacity for it.
+    /// This is checked after each read, and the first timeout check ends the wait. A partly received message, an unfinished
+    /// write, an unauthenticated peer or capacity on the dispatcher's loop ends it earlier.
     private var mayStay: Bool {
         guard !hasPassedCheck, arrival == nil, unfinishedWrites == 0 else { return false }
         guard connection.peerType != .mon, messenger.isDispatcherLoopFull else { return false }

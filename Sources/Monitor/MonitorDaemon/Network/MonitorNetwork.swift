@@ -114,7 +114,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
     func messengerReady(_ connection: Connection) {
         connections.withLockedValue { $0[connection.id] = connection }
         unopened.withLockedValue { $0[connection.id] = connection }
-        // Any other peer's first message follows at once and opens its session, which saves a wake-up.
+        // The session of a client or daemon opens with its first message, which saves a wake-up.
         if connection.peerType == .mon { loop.execute { [self] in openSession(connection.id) } }
     }
 
