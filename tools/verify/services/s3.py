@@ -56,6 +56,8 @@ def check(sites: Sites) -> None:
     create_zones(east, west)
     east.start("writer", *east.root.command(*east.client("s3_client.py", url("east"), "write")), is_interactive=True)
     require(east.responds("writer", 120), f"cannot create a bucket:\n{east.last_output('writer')}")
+    # A gateway never retries the objects that it fetches while it is still creating the index of its first bucket.
+    wait_for("the bucket in the second zone", lambda: west.run(*west.client("s3_client.py", url("west"), "read", 0)), 120)
     # The first object makes the gateways create their data pools, which needs a quorum.
     east.kill_leader()
     west.kill_leader()

@@ -30,6 +30,8 @@ def write(client: Any) -> None:
 
 
 def read(client: Any, count: int) -> None:
+    if client.list_objects_v2(Bucket="things")["KeyCount"] != count:
+        sys.exit(f"the bucket does not list {count} objects")
     for number in range(count):
         if client.get_object(Bucket="things", Key=str(number))["Body"].read() != content(number):
             sys.exit(f"object {number} has other data than was written")

@@ -1,6 +1,8 @@
 """Subvolumes as Manila and the CephFS driver of ceph-csi manage them. A guest writes only while it is authorized."""
 
-from lab.commands import require
+import json
+
+from lab.commands import require, wait_for
 from sites import Site, Sites
 
 
@@ -14,8 +16,12 @@ def mount(site: Site, user: str, root: str) -> None:
     require(site.responds(user, 90), f"client.{user} cannot write:\n{site.last_output(user)}")
 
 
-def require_eviction(site: Site, user: str, root: str) -> None:
-    """An evicted client can no longer write, while another can. Its last acknowledged write reads back."""
+def evict(site: Site, user: str, root: str, admin: str, command: str) -> None:
+    """An evicted client is blocklisted and can no longer write, while another can. Its last acknowledged write reads back."""
+    sessions = json.loads(ceph(site, "admin", f"tell mds.0 client ls auth_name={user}"))
+    (address,) = (session["inst"].split()[1].removeprefix("v1:") for session in sessions)
+    ceph(site, admin, command)
+    wait_for(f"{address} in the blocklist", lambda: site.shows("osd blocklist ls", address), 30, 0.5)
     site.run(*site.client("cephfs_client.py", "admin", "cephfs", root, "read", "/file"))
     site.run(*site.client("cephfs_client.py", "admin", "cephfs", root, "write", "/other"))
     require(not site.responds(user, 20), f"client.{user} still writes after its eviction")
@@ -32,8 +38,7 @@ def check_manila(site: Site) -> None:
     site.kill_leader()
     require(site.responds("guest", 90), "client.guest cannot write without the leader")
     ceph(site, "manila", "fs subvolume deauthorize cephfs share guest")
-    ceph(site, "manila", "fs subvolume evict cephfs share guest")
-    require_eviction(site, "guest", root)
+    evict(site, "guest", root, "manila", "fs subvolume evict cephfs share guest")
     require(not site.has_key("client.guest"), "the key of a revoked guest is left")
 
 
@@ -50,8 +55,7 @@ def check_csi(site: Site) -> None:
     mount(site, "csi", root)
     ceph(site, "csi", "fs subvolume snapshot create cephfs claim saved --group_name csi")
     site.run(*site.client("cephfs_client.py", "csi", "cephfs", root, "read", "/.snap/_saved*/file"))
-    ceph(site, "fencer", "tell mds.0 client evict auth_name=csi")
-    require_eviction(site, "csi", root)
+    evict(site, "csi", root, "fencer", "tell mds.0 client evict auth_name=csi")
 
 
 def check(sites: Sites) -> None:
