@@ -44,8 +44,13 @@ def create_volumes(site: Site, node: Host) -> None:
 
 def check_fence(site: Site, network: str, node: Host, neighbour: Host) -> None:
     text = write_and_read(site, node, "volume")
+    holder = node.command(*site.root.command(*site.client("rbd_client.py", "hold", "volumes", "object")))
+    site.start("holder", *holder, is_interactive=True)
+    require(site.responds("holder", 120), f"a client on {NODE} cannot write:\n{site.last_output('holder')}")
     output_of(blocklist(site, "fencer", f"range add {network} 157784760"))
     require("Shutdown" in write(site, node, "volume", "0" * 32).stderr, f"{network} does not fence {NODE}")
+    require(not site.responds("holder", 60), f"{network} does not fence a connected client")
+    site.kill("holder")
     require_text(site, "volume", text)
     write_and_read(site, neighbour, "copy")
     output_of(blocklist(site, "fencer", f"range rm {network}"))

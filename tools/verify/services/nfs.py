@@ -38,8 +38,8 @@ def url(name: str) -> str:
     return f"nfs://127.0.0.1/share/{name}?version=4"
 
 
-def write(site: Site, prefix: str) -> tuple[str, str]:
-    """Returns the name and the content of a new file. The server refuses files during its grace period."""
+def write(site: Site, prefix: str, grace_seconds: int = 120) -> tuple[str, str]:
+    """Returns the name and the content of a new file. A server that has just started refuses files for a while."""
     text = os.urandom(150_000).hex()
     source = site.directory / "file"
     source.write_text(text)
@@ -51,7 +51,7 @@ def write(site: Site, prefix: str) -> tuple[str, str]:
         name = next(names)
         return site.run("nfs-cp", source, url(name))
 
-    wait_for("a write through NFS", copy, 120)
+    wait_for("a write through NFS", copy, grace_seconds)
     return name, text
 
 
@@ -65,7 +65,7 @@ def check(sites: Sites) -> None:
     start_server(site)
     written = [write(site, "before")]
     site.kill_leader()
-    written.append(write(site, "during"))
+    written.append(write(site, "during", grace_seconds=0))
     site.require_no_crash()
     # A new server has no cache, and must authenticate with the new quorum.
     site.kill("ganesha")

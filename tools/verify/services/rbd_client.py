@@ -1,7 +1,8 @@
-"""Usage: rbd_client.py write POOL IMAGE TEXT | read POOL IMAGE | clone POOL IMAGE CHILD
+"""Usage: rbd_client.py write POOL IMAGE TEXT | read POOL IMAGE | clone POOL IMAGE CHILD | hold POOL OBJECT
 
 Works as client.user. `write` repeats TEXT, which has 32 characters, across two objects of the image, and `read` prints it again.
-`clone` takes Cinder's steps from a volume to an independent copy.
+`clone` takes Cinder's steps from a volume to an independent copy. `hold` writes an object for each line on stdin, and
+acknowledges each write with a line.
 """
 
 import sys
@@ -39,12 +40,20 @@ def clone(pool: Any, name: str, child: str) -> None:
         image.remove_snap("base")
 
 
+def hold(pool: Any, name: str) -> None:
+    for line in sys.stdin:
+        pool.write_full(name, line.encode())
+        print(flush=True)
+
+
 def main(action: str, pool_name: str, name: str, argument: str = "") -> None:
     with rados.Rados(conffile="", rados_id="user") as cluster, cluster.open_ioctx(pool_name) as pool:
         if action == "write":
             write(pool, name, argument)
         elif action == "clone":
             clone(pool, name, argument)
+        elif action == "hold":
+            hold(pool, name)
         else:
             read(pool, name)
 
