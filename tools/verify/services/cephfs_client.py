@@ -5,7 +5,7 @@ Mounts ROOT as client.USER. A file's content follows from its name.
   write      writes the file, and creates its directory
   read       fails unless the file has its content. A * in the path stands for any entry of a directory.
   snapshot   creates the directory PATH, which is in .snap
-  hold       writes the file for each line on stdin, and acknowledges each write with a line
+  hold       writes PATH-1, PATH-2 and so on, one for each line on stdin, and acknowledges each write with a line
 """
 
 import os
@@ -58,8 +58,8 @@ def main(user: str, file_system: str, root: str, action: str, path: str) -> None
     elif action == "snapshot":
         files.mkdir(path, 0o755)
     else:
-        for _ in sys.stdin:
-            write(files, path)
+        for number, _ in enumerate(sys.stdin, 1):
+            write(files, f"{path}-{number}")
             print(flush=True)
     files.shutdown()
     print("done")

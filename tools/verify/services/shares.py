@@ -16,13 +16,17 @@ def mount(site: Site, user: str, root: str) -> None:
     require(site.responds(user, 90), f"client.{user} cannot write:\n{site.last_output(user)}")
 
 
+def read(site: Site, user: str, root: str, *paths: str) -> None:
+    for path in paths:
+        site.run(*site.client("cephfs_client.py", user, "cephfs", root, "read", path))
+
+
 def evict(site: Site, user: str, root: str, admin: str, command: str) -> None:
-    """An evicted client is blocklisted and can no longer write, while another can. Its last acknowledged write reads back."""
+    """An evicted client is blocklisted and can no longer write, while another can."""
     sessions = json.loads(ceph(site, "admin", f"tell mds.0 client ls auth_name={user}"))
     (address,) = (session["inst"].split()[1].removeprefix("v1:") for session in sessions)
     ceph(site, admin, command)
     wait_for(f"{address} in the blocklist", lambda: site.shows("osd blocklist ls", address), 30, 0.5)
-    site.run(*site.client("cephfs_client.py", "admin", "cephfs", root, "read", "/file"))
     site.run(*site.client("cephfs_client.py", "admin", "cephfs", root, "write", "/other"))
     require(not site.responds(user, 20), f"client.{user} still writes after its eviction")
     site.kill(user)
@@ -39,6 +43,7 @@ def check_manila(site: Site) -> None:
     require(site.responds("guest", 90), "client.guest cannot write without the leader")
     ceph(site, "manila", "fs subvolume deauthorize cephfs share guest")
     evict(site, "guest", root, "manila", "fs subvolume evict cephfs share guest")
+    read(site, "admin", root, "/file-1", "/file-2")
     require(not site.has_key("client.guest"), "the key of a revoked guest is left")
 
 
@@ -54,8 +59,9 @@ def check_csi(site: Site) -> None:
     root = ceph(site, "csi", "fs subvolume getpath cephfs claim --group_name csi")
     mount(site, "csi", root)
     ceph(site, "csi", "fs subvolume snapshot create cephfs claim saved --group_name csi")
-    site.run(*site.client("cephfs_client.py", "csi", "cephfs", root, "read", "/.snap/_saved*/file"))
+    read(site, "csi", root, "/.snap/_saved*/file-1")
     evict(site, "csi", root, "fencer", "tell mds.0 client evict auth_name=csi")
+    read(site, "admin", root, "/file-1")
 
 
 def check(sites: Sites) -> None:
