@@ -11,7 +11,7 @@ def ceph(site: Site, user: str, line: str) -> str:
 
 
 def mount(site: Site, user: str, root: str) -> None:
-    """Starts a client that stays mounted, and lets it write once."""
+    """Starts a client that stays mounted, and lets it write once. The Nth `site.responds` writes /file-N."""
     site.start(user, *site.root.command(*site.client("cephfs_client.py", user, "cephfs", root, "hold", "/file")), is_interactive=True)
     require(site.responds(user, 90), f"client.{user} cannot write:\n{site.last_output(user)}")
 
