@@ -52,7 +52,8 @@ import Testing
         try shell("cd project && mkdir -p Sources/app && echo 'print(sourceCommit)' > Sources/app/main.swift")
         try shell("cd project && echo .build > .gitignore && echo '\(manifest)' > Package.swift")
         let commit = try commitFiles(in: "project")
-        let run = "cd project && swift build >&2 && .build/debug/app"
+        // The compiler compares modification times in whole seconds, and this package builds in less than one.
+        let run = "cd project && sleep 1 && swift build >&2 && .build/debug/app"
         for _ in 0..<3 { #expect(try shell(run) == commit) }
         try shell("echo >> project/Sources/app/main.swift")
         #expect(try shell(run) == "\(commit)-modified")
