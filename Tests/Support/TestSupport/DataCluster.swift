@@ -149,7 +149,7 @@ package final class DataCluster {
 
     /// Sends a signal to a daemon, for example to pause it (SIGSTOP) or resume it.
     package func signal(_ name: String, _ signal: Int32) {
-        if let process = daemons[name] { Foundation.kill(process.processIdentifier, signal) }
+        daemons[name]?.send(signal: signal)
     }
 
     /// Stops a daemon cleanly.

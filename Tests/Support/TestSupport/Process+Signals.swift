@@ -20,9 +20,14 @@ extension Process {
         if waitForEnd(seconds: 10) == nil { crash() }
     }
 
+    /// Sends a signal, unless the program has exited: its pid may belong to another process by now.
+    package func send(signal: Int32) {
+        if isRunning { kill(processIdentifier, signal) }
+    }
+
     /// Kills the program with SIGKILL.
     package func crash() {
-        kill(processIdentifier, SIGKILL)
+        send(signal: SIGKILL)
         waitForEnd()
     }
 
