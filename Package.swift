@@ -225,8 +225,8 @@ let package = Package(
             name: "ClusterRecovery",
             dependencies: [
                 "ByteText", "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement",
-                "ClusterArchive", "Messenger", "MonitorStore", "StoreAnalysis", "SystemSupport", nio,
-                nioPosix,
+                "ClusterArchive", "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport",
+                nio, nioPosix,
             ], path: "Sources/Operations/ClusterRecovery"),
         .target(
             name: "MonitorDaemon",
@@ -235,7 +235,8 @@ let package = Package(
                 "CephCommands",
                 "CephCommon", "CephEncoding", "CephMessages", "CephPlacement", "Consensus", "DatabaseReader",
                 "LevelDBWriter", "Messenger", "Monitor", "MonitorServices", "MonitorStore", "StatusPage",
-                "SystemSupport", "WebPort", deque, heap, nio, nioConcurrency, nioPosix, system,
+                "StoreAnalysis", "SystemSupport", "WebPort", deque, heap, nio, nioConcurrency, nioPosix,
+                system,
             ], path: "Sources/Monitor/MonitorDaemon"),
         .executableTarget(
             name: "swift-ceph-mon", dependencies: ["CTCMalloc", "MonitorDaemon", "SystemSupport"],

@@ -18,6 +18,9 @@ public final class DatabaseSnapshot: Sendable {
     package let nextFileNumber: UInt64
     /// The lowest number of a log whose contents are not in tables yet.
     package let oldestLogNumber: UInt64
+    /// Whether the write-ahead log has been deleted. Both engines have a log once they have opened a database, which adds
+    /// an edit to the MANIFEST. An offline copy has only one edit, and an engine's repair sets the log number to 0.
+    package let hasLostLog: Bool
     /// The logs whose last record a power loss has filled with zeros, with the offset of that record.
     package let zeroFilledTails: [String: Int]
     /// Which library wrote the store last.
@@ -76,6 +79,7 @@ public final class DatabaseSnapshot: Sendable {
         lastSequence = max(store.version.lastSequence, memTable.lastSequence)
         nextFileNumber = store.version.nextFileNumber
         oldestLogNumber = store.version.logNumber
+        hasLostLog = logs.isEmpty && store.version.editCount > 1 && oldestLogNumber > 0
         manifest = store.manifest
         files = try directory.names().sorted().compactMap { name in
             try directory.status(of: name).map { DatabaseFileInfo(name: name, size: UInt64($0.size)) }

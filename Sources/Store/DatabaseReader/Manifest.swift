@@ -12,6 +12,8 @@ struct StoreVersion: Sendable {
     let nextFileNumber: UInt64
     /// The newest sequence number in the tables.
     let lastSequence: UInt64
+    /// The number of edits in the MANIFEST.
+    let editCount: Int
 
     func needsLog(_ number: UInt64) -> Bool {
         number >= logNumber || (number == previousLogNumber && number != 0)
@@ -24,6 +26,7 @@ final class ManifestReader {
 
     let file: ReadOnlyFile
     private var consumed = 0
+    private var editCount = 0
     private var tables = [[UInt64: TableMeta]](repeating: [:], count: levelCount)
     /// The names of the column families other than the default one, by id.
     private var columnFamilies: [UInt32: String] = [:]
@@ -70,6 +73,7 @@ final class ManifestReader {
     }
 
     private func apply(_ edit: VersionEdit) throws {
+        editCount += 1
         isOfRocksDB = isOfRocksDB || edit.isOfRocksDB
         previousLogNumber = edit.previousLogNumber ?? previousLogNumber
         nextFileNumber = edit.nextFileNumber ?? nextFileNumber
@@ -106,7 +110,7 @@ final class ManifestReader {
         return StoreVersion(
             levels: try tables.indices.map(sorted), isOfRocksDB: isOfRocksDB,
             logNumber: max(logNumber, oldestLogNumber), previousLogNumber: previousLogNumber,
-            nextFileNumber: nextFileNumber, lastSequence: lastSequence)
+            nextFileNumber: nextFileNumber, lastSequence: lastSequence, editCount: editCount)
     }
 
     private func sorted(_ level: Int) throws -> [TableMeta] {

@@ -45,12 +45,23 @@ package struct CheckReport: Sendable {
         findings.count { $0.severity == severity }
     }
 
-    /// Whether the store has no errors, and has lost nothing in a repair.
-    package var isComplete: Bool {
-        count(.error) == 0 && !findings.contains { $0.location == RepairDoubts.key.description }
+    /// The errors and warnings, with errors first.
+    package var faults: [Finding] { findings.filter { $0.severity != .info } }
+
+    /// The finding that a monitor will clear the store at startup, because a sync was requested or did not finish.
+    package var pendingSync: Finding? { faults.first { $0.location.hasPrefix(StorePrefix.sync + "/") } }
+
+    /// The findings that forbid using the store as it is: errors, recorded gaps and a pending sync.
+    package var defects: [Finding] {
+        let gaps = [RepairDoubts.key.description, StoreChecker.SmallFiles.droppedTables]
+        let sync = pendingSync
+        return faults.filter { $0.severity == .error || gaps.contains($0.location) || $0 == sync }
     }
 
-    /// Whether the report has no errors and no warnings.
+    /// Whether the store has no ``defects``. Other warnings, such as wasted space, leave it usable.
+    package var isComplete: Bool { defects.isEmpty && dropped == 0 }
+
+    /// Whether the report has no errors and no warnings. Only such a store is called intact.
     package var isClean: Bool { count(.error) == 0 && count(.warning) == 0 && dropped == 0 }
 
     /// The overall result, such as `clean` or `2 errors, 1 warning`.

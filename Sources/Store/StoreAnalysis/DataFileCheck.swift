@@ -34,8 +34,8 @@ extension StoreChecker {
 
         package init(_ directory: MonitorDirectory) {
             self.init(backend: directory.backend, minMonRelease: directory.minMonRelease)
-            guard let path = directory.path else { return }
             self.directory = directory
+            guard let path = directory.path else { return }
             detectedEngine = Self.engine(of: directory.database)
             externalLogTo = contentsIfReadable(of: "\(path)/external_log_to", limit: 4096)
             keyring = contentsIfReadable(of: "\(path)/keyring", limit: 1 << 20)
@@ -49,8 +49,11 @@ extension StoreChecker {
 
         /// - Parameter release: `min_mon_release` of the newest monmap.
         func findings(release: CephRelease) -> [Finding] {
-            fileFindings(release: release) + [checkSyncedWrites()].compactMap(\.self)
+            fileFindings(release: release) + losses
         }
+
+        /// The losses that only the directory shows, so that a copy of the keys hides them.
+        var losses: [Finding] { [checkLog(), checkDroppedTables()].compactMap(\.self) }
 
         private func fileFindings(release: CephRelease) -> [Finding] {
             [checkBackend(), checkRelease(release), checkLogPosition(), checkKeyring()].compactMap(\.self)
@@ -119,20 +122,42 @@ extension StoreChecker {
             return UInt64(String(decoding: digits, as: UTF8.self)) != nil
         }
 
-        private func checkSyncedWrites() -> Finding? {
+        private func checkLog() -> Finding? {
+            guard let directory else { return nil }
+            let synced = directory.path.flatMap { SyncedWrites(in: $0, database: directory.database) }
             // Other checks report a database that cannot be opened.
-            guard let directory, let path = directory.path,
-                let synced = SyncedWrites(in: path, database: directory.database),
-                let files = try? DatabaseSnapshot(path: directory.database), let loss = synced.loss(in: files)
+            guard let files = try? DatabaseSnapshot(path: directory.database) else { return nil }
+            if let loss = synced?.loss(in: files) {
+                let advice =
+                    "start the monitor while the others have a quorum, and it copies their store; "
+                    + "to accept the loss instead, remove \(SyncedWrites.fileName)"
+                return Finding(.error, SyncedWrites.fileName, loss, fix: .advice(advice))
+            }
+            guard files.hasLostLog else { return nil }
+            return Finding(
+                .error, "store.db", "the write-ahead log is missing, and with it the last commits",
+                fix: .advice(
+                    "put the deleted *.log file back, or replace this monitor; if no other has an intact "
+                        + "store, run `monstore-tool recover`"))
+        }
+
+        /// The directory into which the repair functions of both engines move the tables that they give up.
+        static let droppedTables = "store.db/lost"
+
+        private func checkDroppedTables() -> Finding? {
+            guard let directory, let names = try? namesOfFiles(in: "\(directory.database)/lost"),
+                let table = names.filter({ $0.hasSuffix(".sst") || $0.hasSuffix(".ldb") }).min()
             else { return nil }
-            let advice =
-                "start the monitor while the others have a quorum, and it copies their store; "
-                + "to accept the loss instead, remove \(SyncedWrites.fileName)"
-            return Finding(.error, SyncedWrites.fileName, loss, fix: .advice(advice))
+            return Finding(
+                .warning, Self.droppedTables,
+                "Ceph's destructive-repair has dropped \(table), so any key may be missing or outdated",
+                fix: .advice(
+                    "let `monstore-tool recover` combine this store with another monitor's or a backup; "
+                        + "or accept the loss by moving \(Self.droppedTables) away"))
         }
 
         private func checkKeyring() -> Finding? {
-            guard directory != nil else { return nil }
+            guard directory?.path != nil else { return nil }
             let advice = "copy the keyring file from another monitor's data directory"
             guard let keyring else {
                 // A cluster without cephx has no keyring, and the store does not record whether cephx is enabled.

@@ -42,6 +42,9 @@ package struct Finding: Hashable, Sendable {
         self.fix = fix
     }
 
+    /// The location and the sentence, on one line.
+    package var summary: String { Escape.line("\(location): \(sentence)") }
+
     package var remedy: Remedy? {
         if case .repair(let remedy) = fix { remedy } else { nil }
     }

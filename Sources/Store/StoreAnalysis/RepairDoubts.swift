@@ -10,8 +10,12 @@ package enum RepairDoubts {
     static let key = StoreKey(StorePrefix.monitor, "repair_gaps")
 
     /// Adds the unreadable parts of the original to the record of its copy, unless a check would notice their loss.
-    package static func record(_ gaps: [StoreSource.Gap], in copy: some KeyValueStore) throws {
-        let doubtful = gaps.filter { $0.doubt != nil }
+    /// - Parameter original: its directory may show further losses, such as a deleted log.
+    package static func record(
+        _ gaps: [StoreSource.Gap], of original: MonitorDirectory? = nil, in copy: some KeyValueStore
+    ) throws {
+        let losses = original.map { StoreChecker.SmallFiles($0).losses } ?? []
+        let doubtful = (gaps + losses.map(StoreSource.Gap.init)).filter { $0.doubt != nil }
         guard !doubtful.isEmpty else { return }
         let bounds = try (recorded(in: copy) + doubtful).flatMap { [$0.after, $0.before] }
         var transaction = StoreTransaction()

@@ -17,6 +17,8 @@ package struct StoreChecker {
     /// Whether a newer value of a key may have been lost when the store was salvaged.
     let mayBeOld: (StoreKey) -> Bool
     private let start: Start?
+    /// Receives every key, in database order.
+    var visit: (StoreKey) -> Void = { _ in }
     var list = FindingList()
     var scan = StoreScan()
     /// The release whose encodings the cluster's monitors write.
@@ -43,6 +45,26 @@ package struct StoreChecker {
         _ reader: any KeyValueReader, files: SmallFiles? = nil, start: Start? = nil
     ) throws -> CheckReport {
         try StoreChecker(reader, files: files, start: start).report()
+    }
+
+    /// Checks the store in a data directory, even if its database cannot be opened. Every command takes a store's condition
+    /// from this report.
+    /// - Parameters:
+    ///   - watching: may wrap the opened store, for example to show the progress.
+    ///   - visit: receives every key, which saves the caller a second pass.
+    package static func check(
+        _ directory: MonitorDirectory, start: @escaping Start,
+        watching: (any KeyValueReader) -> any KeyValueReader = { $0 },
+        visit: @escaping (StoreKey) -> Void = { _ in }
+    ) throws -> CheckReport {
+        do {
+            let store = watching(try SnapshotStore(path: directory.database))
+            var checker = StoreChecker(store, files: SmallFiles(directory), start: start)
+            checker.visit = visit
+            return try checker.report()
+        } catch let error as StoreError where directory.canBeSalvaged(after: error) {
+            return CheckReport(unreadable: error)
+        }
     }
 
     /// Checks the store.
@@ -84,6 +106,7 @@ package struct StoreChecker {
         try cursor.seekToFirst()
         while cursor.isValid {
             scan.keys += 1
+            visit(StoreKey(combined: cursor.rawKey))
             try cursor.next()
         }
     }

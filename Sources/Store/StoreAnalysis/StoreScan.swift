@@ -65,6 +65,7 @@ extension StoreChecker {
             if cursor.rawKey.contains(0) {
                 let key = StoreKey(combined: cursor.rawKey)
                 scan.prefixes[key.prefix, default: 0] += 1
+                visit(key)
                 note(key)
                 try checkValue(key, ByteBuffer(bytes: cursor.rawValue))
             } else {

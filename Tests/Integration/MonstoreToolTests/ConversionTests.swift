@@ -124,7 +124,7 @@ import Testing
         )
         let after = Set(try checksums(store).split(separator: "\n"))
         #expect(after.count < before.count && after.count > before.count * 9 / 10)
-        #expect(after.isSubset(of: before))
+        #expect(after.subtracting(before).allSatisfy { $0.hasPrefix("monitor\trepair_gaps") })
         #expect(try Tool.run("\(store)/store.db.before-repair-1", "list-crc").status == 65)
     }
 

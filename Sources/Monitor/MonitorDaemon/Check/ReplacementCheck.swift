@@ -8,6 +8,7 @@ import Monitor
 import MonitorStore
 import NIOCore
 import NIOPosix
+import StoreAnalysis
 import SystemSupport
 
 /// `--check`: takes the steps of a start on a snapshot of the store, which may belong to a running monitor.
@@ -127,15 +128,9 @@ struct ReplacementCheck {
         let store = try SnapshotStore(path: directory.database)
         let rewrite = try RocksDBRewrite(of: store, at: directory.database)
         try StoreTasks.requireMagic(in: store, of: path)
-        var count = 0
-        try store.forEach { _, _, _ in
-            count += 1
-            return readsAllKeys
-        }
         let monitor = try Monitor.tryStart(on: store, name: configuration.id, options: configuration.options)
-        add(
-            "store", .passed,
-            "\(path), \(directory.engine.rawValue), release \(monitor.release); read all \(count) keys")
+        let identity = "\(path), \(directory.engine.rawValue), release \(monitor.release)"
+        if readsAllKeys { try checkContents(of: directory, identity) }
         // ceph-mon needs no rewrite, so the brief check leaves it out.
         if let rewrite, readsAllKeys {
             require("format") {
@@ -144,6 +139,17 @@ struct ReplacementCheck {
             }
         }
         return (monitor, directory)
+    }
+
+    /// A monitor runs in spite of most findings, and so does ceph-mon, so only unreadable data fails the check.
+    private mutating func checkContents(of directory: MonitorDirectory, _ identity: String) throws {
+        let report = try StoreChecker.check(directory, start: { try Monitor.tryStart(on: $0) })
+        guard let fault = report.defects.first ?? report.faults.first else {
+            return add("store", .passed, "\(identity); read all \(report.keys) keys")
+        }
+        guard !report.needsSalvage else { throw StoreError(.corruption, fault.sentence) }
+        let command = "monstore-tool \(Escape.shellWord(configuration.dataDirectory)) check"
+        add("store", .warning, "\(identity); '\(command)' finds \(report.verdict): \(fault.summary)")
     }
 
     /// Opens the sockets of a start, which admit no peer, and closes them.

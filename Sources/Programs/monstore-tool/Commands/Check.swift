@@ -1,5 +1,6 @@
 import ArgumentParser
 import CephCommon
+import ClusterRecovery
 import Consensus
 import FoundationEssentials
 import Monitor
@@ -60,16 +61,9 @@ extension CheckReport {
         ).ofBackup
     }
 
-    /// Checks the store in a data directory, even if its database cannot be opened.
+    /// Checks the store in a data directory, and shows the progress.
     init(of directory: MonitorDirectory) throws {
-        do {
-            self = try StoreChecker.check(
-                ProgressReader.wrapping(SnapshotStore(path: directory.database), work: "check"),
-                files: StoreChecker.SmallFiles(directory),
-                start: { try Monitor.tryStart(on: $0) })
-        } catch let error as StoreError where directory.canBeSalvaged(after: error) {
-            self = CheckReport(unreadable: error)
-        }
+        try self.init(of: directory) { ProgressReader.wrapping($0, work: "check") }
     }
 
     /// Writes one line for each finding, and a last one with the result.

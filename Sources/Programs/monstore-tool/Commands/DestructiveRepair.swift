@@ -1,5 +1,6 @@
 import ArgumentParser
 import MonitorStore
+import StoreAnalysis
 import SystemSupport
 
 /// `destructive-repair`
@@ -8,8 +9,8 @@ struct DestructiveRepair: ParsableCommand, StoreWritingCommand {
         commandName: "destructive-repair",
         abstract: "Rewrites a corrupt database with the data that is still readable. Prefer 'repair'.",
         discussion: """
-            Keys in corrupt parts of the files are lost or revert to older values. The old database is \
-            kept as store.db.before-repair-N. To undo the command, replace the files of store.db with the kept ones. \
+            Keys in corrupt parts of the files are lost or revert to older values, and 'check' reports that \
+            from then on. The old database is kept as store.db.before-repair-N. To undo the command, replace the files of store.db with the kept ones. \
             'repair' recovers more, and writes to a copy.
             """)
 
@@ -27,6 +28,7 @@ struct DestructiveRepair: ParsableCommand, StoreWritingCommand {
         var output = Output()
         try copier.run(
             from: salvaged.makeCursor(), to: exchange.newDatabase, directory.engine, output: &output)
+        try recordLosses(salvaged, of: directory, in: exchange.newDatabase)
         try DeferredStop.during(exchange.run)
         copier.liveData.noteExpansion(of: directory.database, engine: directory.engine)
         for part in salvaged.lostParts { Terminal.note("corrupt: \(part)") }
@@ -36,5 +38,18 @@ struct DestructiveRepair: ParsableCommand, StoreWritingCommand {
             command: "destructive-repair", before: before, after: try store.sizeOnDisk(), seconds: 0,
             path: directory.database)
         try report.write(format, heading: "destructive-repair completed without reporting an error")
+    }
+
+    /// The record precedes the exchange, so that the store never lacks data without it.
+    private func recordLosses(_ salvaged: SalvagedStore, of original: MonitorDirectory, in copy: String)
+        throws
+    {
+        do {
+            let database = try original.engine.open(copy, options: StoreSettings.shared.options)
+            try RepairDoubts.record(salvaged.gaps, of: original, in: database)
+        } catch {
+            StoreExchange.discard(copy)
+            throw error
+        }
     }
 }

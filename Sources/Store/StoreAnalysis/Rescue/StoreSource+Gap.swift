@@ -17,6 +17,9 @@ extension StoreSource {
 }
 
 extension StoreSource.Gap {
+    /// A loss whose extent a finding does not show.
+    init(_ finding: Finding) { self.init(reason: finding.summary, after: nil, before: nil) }
+
     /// The part that an unfinished sync may lack. A sync copies in key order, and only config-keys have no counter that shows
     /// whether all have arrived.
     static func ofSync(lastConfigKey: String?) -> Self {
