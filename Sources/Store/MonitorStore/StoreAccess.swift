@@ -78,6 +78,7 @@ package struct StoreAccess {
 
     /// Replaces a small file atomically and durably. The new file has this owner and mode before it gets its name.
     package func replace(_ path: String, with bytes: [UInt8], mode: UInt32? = nil) throws(SystemError) {
+        let path = try WriteTarget.replaceable(path)
         let temporary = "\(path).new"
         try? FileSystem.remove(temporary)
         defer { try? FileSystem.remove(temporary) }

@@ -48,6 +48,7 @@ package struct FileStatus: Sendable {
     package var identity: Identity { Identity(device: UInt64(status.st_dev), inode: UInt64(status.st_ino)) }
     package var isDirectory: Bool { status.st_mode & S_IFMT == S_IFDIR }
     package var isRegularFile: Bool { status.st_mode & S_IFMT == S_IFREG }
+    package var isBlockDevice: Bool { status.st_mode & S_IFMT == S_IFBLK }
     /// The size in bytes.
     package var size: Int { max(0, Int(status.st_size)) }
     /// The read, write and execute permissions.

@@ -136,15 +136,19 @@ package enum FileSystem {
         try file.close()
     }
 
-    /// Replaces a file atomically and durably, by way of `PATH.new`. Only the owner can read the new file,
-    /// at any time.
+    /// Replaces a file atomically and durably, by way of `PATH.new`, under the rule of ``WriteTarget``.
     ///
     /// The contents are synced before the rename, because a power loss could otherwise leave an empty file.
-    package static func replace(_ path: String, with bytes: some Sequence<UInt8>) throws(SystemError) {
+    /// - Parameter isPublic: whether every user can read the new file. Otherwise only its owner can, at any time.
+    package static func replace(_ path: String, with bytes: some Sequence<UInt8>, isPublic: Bool = false)
+        throws(SystemError)
+    {
+        let path = try WriteTarget.replaceable(path)
         let temporary = "\(path).new"
         try? remove(temporary)
         let file = try OpenFile(creating: temporary, mode: 0o600)
         try file.write(bytes)
+        if isPublic { try file.setMode(0o644) }
         try file.sync()
         try file.close()
         try rename(temporary, to: path)

@@ -9,6 +9,7 @@ package enum FileSystemType: UInt32 {
     case btrfs = 0x9123_683e
     case tmpfs = 0x0102_1994
     case ramfs = 0x8584_58f6
+    case proc = 0x9fa0
     case overlay = 0x794c_7630
 
     /// Returns nil for any other file system, and if the path cannot be looked up.

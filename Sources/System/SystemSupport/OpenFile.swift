@@ -188,6 +188,9 @@ package struct OpenFile: ~Copyable, Sendable {
     /// Makes the contents and the size durable (`fdatasync`).
     package func syncData() throws(SystemError) { try check("sync", path) { fdatasync(raw) } }
 
+    /// Drops the file's synced pages from the page cache, so that the next read comes from the disk.
+    package func dropCachedPages() { _ = posix_fadvise(raw, 0, 0, POSIX_FADV_DONTNEED) }
+
     /// Sets the permissions, regardless of the umask.
     package func setMode(_ mode: UInt32) throws(SystemError) {
         try check("change the mode of", path) { fchmod(raw, mode) }

@@ -18,15 +18,16 @@ enum Files {
     /// Overwrites a file, or atomically creates a world-readable one, regardless of this process's `umask`.
     /// - Throws: ``UsageError``
     static func write(_ bytes: some Sequence<UInt8>, toPublic path: String) throws {
-        let new = "\(path).new"
         do {
-            // A rename would replace a device or a symlink, and needs write access to the directory.
+            // A rename needs write access to the directory.
             if FileSystem.exists(path) { return try OpenFile(overwriting: path, mode: 0o644).write(bytes) }
+            let target = try WriteTarget.replaceable(path)
+            let new = "\(target).new"
             let file = try OpenFile(overwriting: new, mode: 0o600)
             try file.write(bytes)
             try? file.setMode(0o644)
             try file.close()
-            try FileSystem.rename(new, to: path)
+            try FileSystem.rename(new, to: target)
         } catch {
             throw UsageError("cannot write \(path): \(reason(error.code))")
         }
