@@ -14,7 +14,7 @@ struct Doctor: AsyncParsableCommand {
             Needs no quorum, changes nothing, and takes less than 15 seconds. As root on a monitor's host, it also examines \
             that monitor's files and start, and uses its key to compare the keys and clocks of all monitors.
 
-            Exit status: 0 full quorum and no fault, 2 a cause was found, 3 no cause, but no full quorum or no working client either.
+            Exit status: 0 no fault, and a login has worked; 2 a cause was found; 3 a fault without a known cause, or an untested client.
             """)
 
     @ParentCommand var monctl: Monctl

@@ -24,7 +24,7 @@ struct RealHostTests {
         set -x
         """#
 
-    private func expectSuccess(_ script: String) throws {
+    func expectSuccess(_ script: String) throws {
         let directory = try TemporaryDirectory()
         let programs = URL(filePath: OwnCluster.executable).deletingLastPathComponent().path
         let isolated = ["--net", "--pid", "--fork", "--kill-child", "--mount-proc"]
@@ -104,44 +104,6 @@ struct RealHostTests {
             monctl mon dump | grep '(reef)'
             monctl mon feature set tentacle --yes-i-really-mean-it
             within sh -c 'monctl mon dump | grep "(tentacle)"'
-            """)
-    }
-
-    @Test func `doctor names a file system that has turned read-only after an error`() throws {
-        try expectSuccess(
-            """
-            truncate -s 200M disk; mkfs.ext4 -q disk; mkdir ceph-a; mount -o loop,errors=remount-ro disk ceph-a
-            rmdir ceph-a/lost+found; mon --mkfs; mount -o remount,abort ceph-a
-            mon --check | grep 'files: FAILED: .*read-only'
-            monctl doctor | grep -A3 'read-only' | grep 'reset-failed'
-            """)
-    }
-
-    @Test func `doctor finds no fault only if the client works`() throws {
-        try expectSuccess(
-            #"""
-            mon --mkfs; mon; monctl fsid
-            for _ in 1 2 3; do CEPH_ARGS='--format plain' monctl doctor > said && grep -x 'No fault found.' said && break; done
-            grep -x 'No fault found.' said
-            monctl doctor -k missing | grep '^The monitors are fine.*not tested'
-            { cat ceph.conf; echo 'ms_type = async+rdma'; } > rdma.conf
-            monctl -c rdma.conf doctor | grep "'ceph status' \(fails\|gave no reply\)"
-            PATH=$1 monctl doctor | grep "^The monitors are fine.*no 'ceph' command"
-            printf %s "$(< ceph.conf)" > unterminated.conf
-            monctl -c unterminated.conf doctor | grep "Ceph's programs reject"
-            printf '[global]\nmon_host = v1:127.0.0.1\nkeyring = keyring\n' > v1.conf
-            nft 'table ip wall { chain in { type filter hook input priority 0; tcp dport 3300 drop; }; }'
-            monctl -c v1.conf doctor > said || true
-            grep 'do not reply: v2:127.0.0.1:3300' said; grep 'mon_host has no msgr v2' said
-            """#)
-    }
-
-    @Test func `doctor tries both ports of a plain address, and only the first of a vector`() throws {
-        try expectSuccess(
-            """
-            mon --mkfs --mon-host v1:127.0.0.1:6789; mon; monctl fsid
-            PATH=$1 monctl doctor | grep "monctl's own client works"
-            monctl -m '[v2:127.0.0.1:3300,v1:127.0.0.1:6789]' doctor -f json | grep '"client":"fails"'
             """)
     }
 

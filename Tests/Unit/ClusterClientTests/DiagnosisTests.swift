@@ -11,6 +11,7 @@ final class DiagnosisTests {
     private static let fsid = "11111111-2222-3333-4444-555555555555"
     private var monHost = [0, 1, 2]
     private var login = ClientLogin.accepted
+    private var health: QuorumReport?
     private var monitors: [ObservedMonitor] = []
 
     init() throws {
@@ -43,13 +44,13 @@ final class DiagnosisTests {
     /// - Parameter more: further members of the reply's JSON object.
     private func reply(
         _ index: Int, _ state: String, fsid: String = fsid, clock: Int = 10, isAuthenticated: Bool = true,
-        quorum: [Int] = [0, 1], name: String? = nil, more: String = ""
+        quorum: [Int] = [0, 1], name: String? = nil, electionEpoch: Int = 4, more: String = ""
     ) {
         let members = ["a", "b", "c"].enumerated().map {
             #"{"name":"\#($1)","public_addrs":{"addrvec":[{"type":"v2","addr":"192.0.2.\#($0):3300"},{"type":"v1","addr":"192.0.2.\#($0):6789"}]}}"#
         }
         let status =
-            #"{"name":"\#(name ?? monitors[index].name ?? "")","state":"\#(state)","quorum":\#(quorum),"monmap":{"epoch":1,"fsid":"\#(fsid)","mons":[\#(members.joined(separator: ","))]}}"#
+            #"{"name":"\#(name ?? monitors[index].name ?? "")","state":"\#(state)","election_epoch":\#(electionEpoch),"quorum":\#(quorum),"monmap":{"epoch":1,"fsid":"\#(fsid)","mons":[\#(members.joined(separator: ","))]}}"#
         let operations = #"[{"initiated_at":"1970-01-01T01:00:\#(clock).250000+0100","age":0.5}]"#
         monitors[index].report = MonitorReport()
         monitors[index].report.isAuthenticated = isAuthenticated
@@ -72,15 +73,116 @@ final class DiagnosisTests {
     }
 
     private var blamed: [String] {
-        FaultRules(monitors, host, login: login).findings.map {
+        FaultRules(monitors, host, login: login, health: health).findings.map {
             "\($0.monitor.map(String.init) ?? "-") \($0.cause.code)"
         }
     }
 
-    private var text: String { MonitorDiagnosis(monitors, host, login: login).text }
+    private var text: String { MonitorDiagnosis(monitors, host, login: login, health: health).text }
 
-    @Test func `an election is no cause, and no full quorum either`() {
-        #expect(blamed == [] && MonitorDiagnosis(monitors, host, login: login).exitStatus == 3)
+    private var status: Int32 { MonitorDiagnosis(monitors, host, login: login, health: health).exitStatus }
+
+    private func completeQuorum() {
+        for index in 0..<3 { reply(index, "peon", quorum: [0, 1, 2]) }
+    }
+
+    @Test func `a monitor outside the quorum is a finding, also without a cause`() {
+        #expect(blamed == ["2 out_of_quorum"])
+        #expect(status == 3)
+        #expect(!text.contains("Most likely cause"))
+    }
+
+    @Test func `a cause for one monitor does not hide that the others have no quorum`() {
+        stop(2)
+        for index in 0..<2 { reply(index, "electing") }
+        #expect(blamed == ["2 not_running", "- no_quorum"])
+    }
+
+    @Test func `a new monitor that cannot join a full quorum is a finding`() {
+        completeQuorum()
+        monitors.append(ObservedMonitor(name: "d", addresses: []))
+        reply(3, "probing", quorum: [])
+        #expect(blamed == ["3 out_of_quorum"])
+        #expect(status == 3)
+    }
+
+    @Test func `an election between the two looks is a finding`() {
+        reply(0, "leader", quorum: [0, 1, 2], electionEpoch: 2)
+        let earlier = monitors[0].report
+        completeQuorum()
+        monitors[0].earlier = earlier
+        #expect(blamed == ["- election"])
+    }
+
+    @Test func `a member of the quorum that refuses the monitors' key is a finding`() {
+        completeQuorum()
+        monitors[1].acceptsKey = false
+        #expect(blamed == ["- key_refused"])
+    }
+
+    @Test(arguments: [ClientLogin.unanswered, .stranded(addresses(0))])
+    func `a client that gets no reply at open ports is a finding that blames no side`(result: ClientLogin) {
+        completeQuorum()
+        login = result
+        #expect(blamed == ["- command_failed"])
+        #expect(!text.contains("keyring"))
+    }
+
+    @Test func `no finding goes with status 0, not even the store of a removed monitor`() {
+        completeQuorum()
+        let removed = MemberList.Member(name: "d", addresses: Self.addresses(3))
+        let old = MemberList(epoch: 1, fsid: Self.fsid, minMonRelease: nil, mons: [removed])
+        let local = LocalMonitor(name: "d", path: "/srv/ceph-d", monMap: old)
+        monitors.append(ObservedMonitor(name: "d", addresses: removed.addresses, local: local))
+        #expect(blamed == ["3 retired"])
+        #expect(status == 2)
+    }
+
+    @Test func `a lost address is not fixed by an edit of the monmap while a quorum lives`() {
+        for index in 1..<3 { reply(index, "peon", quorum: [1, 2]) }
+        stop(0, ports: .unreachable)
+        addStore(0)
+        monitors[0].local?.checkAddress()
+        #expect(blamed == ["0 address_lost"])
+        #expect(text.contains("address back"))
+        #expect(!text.contains("--move"))
+    }
+
+    private func report(checks: String = "", log: [(time: String, priority: String, text: String)] = []) {
+        let lines = log.map {
+            #"{"name":"mon.a","stamp":"1970-01-01T\#($0.time):00.000000+0000","priority":"\#($0.priority)","message":"\#($0.text)"}"#
+        }
+        health = QuorumReport(
+            health: Data(#"{"checks":{\#(checks)}}"#.utf8),
+            log: Data("[\(lines.joined(separator: ","))]".utf8),
+            now: 3600)
+    }
+
+    @Test func `only the errors among the monitors' health checks are findings`() {
+        completeQuorum()
+        let checks = [("MON_STORE_CORRUPT", "ERR"), ("MON_DISK_LOW", "WARN"), ("OSD_FULL", "ERR")].map {
+            #""\#($0)":{"severity":"HEALTH_\#($1)","summary":{"message":"bad"},"detail":[{"message":"fix \#($0)"}]}"#
+        }
+        report(checks: checks.joined(separator: ","))
+        #expect(blamed == ["- health_error"])
+        #expect(text.contains("\n    fix MON_STORE_CORRUPT\n"))
+        #expect(text.contains("Note: health warning MON_DISK_LOW: bad; fix MON_DISK_LOW"))
+        #expect(!text.contains("OSD_FULL"))
+    }
+
+    @Test func `a finding comes with the recent warnings and the lines about its monitor, each once`() {
+        report(log: [
+            ("00:10", "[WRN]", "outdated"), ("00:56", "[WRN]", "slow peer"), ("00:57", "[INF]", "osd.3 boot"),
+            ("00:58", "[INF]", "c lacks a location"), ("00:59", "[INF]", "c lacks a location"),
+        ])
+        #expect(text.matches(of: /\[(?:INF|WRN)\] (.*)/).map(\.1) == ["slow peer", "c lacks a location"])
+    }
+
+    @Test func `no monmap is injected while a quorum lives`() {
+        stop(0)
+        addStore(0, Self.map(2, [0]))
+        for index in 1..<3 { reply(index, "peon", quorum: [1, 2]) }
+        #expect(!text.contains("--inject-monmap"))
     }
 
     @Test(arguments: [
@@ -105,7 +207,7 @@ final class DiagnosisTests {
 
     @Test func `the lone clock is wrong, even if it is the leader's`() {
         reply(0, "leader", clock: 30)
-        #expect(blamed == ["0 clock_skew"] && monitors[1].report.clockOffset == 0...0)
+        #expect(blamed == ["0 clock_skew", "2 out_of_quorum"] && monitors[1].report.clockOffset == 0...0)
     }
 
     @Test func `a store is replaced only on its own host, and while the others have a quorum`() {
@@ -114,7 +216,7 @@ final class DiagnosisTests {
         addStore(2)
         #expect(text.contains("--mkfs"))
         for index in 0..<2 { reply(index, "electing") }
-        #expect(blamed == ["2 wrong_key"] && !text.contains("--mkfs"))
+        #expect(blamed == ["2 wrong_key", "- no_quorum"] && !text.contains("--mkfs"))
     }
 
     @Test func `monitors that a newer monmap has retired are never started`() {
@@ -175,7 +277,7 @@ final class DiagnosisTests {
         #expect(blamed == ["2 cannot_start"])
     }
 
-    @Test(arguments: [ClientLogin.refused, .unanswered, .misconfigured("no final newline"), .stranded([])])
+    @Test(arguments: [ClientLogin.refused, .misconfigured("no final newline"), .stranded([])])
     func `a client that cannot log in is a fault`(result: ClientLogin) {
         for index in 0..<3 { reply(index, "peon", quorum: [0, 1, 2]) }
         #expect(blamed == [])
@@ -188,7 +290,7 @@ final class DiagnosisTests {
         #expect(text.contains("No fault found."))
         login = .untested("no key")
         #expect(!text.contains("No fault found"))
-        #expect(MonitorDiagnosis(monitors, host, login: login).exitStatus == 0)
+        #expect(status == 3)
     }
 
     @Test func `renumbered hosts give one finding, whose command names all monitors`() {
@@ -203,7 +305,7 @@ final class DiagnosisTests {
         stop(2)
         addStore(2)
         let log = ["08:00 7f01  0 process ceph-mon, pid 7", "08:00 7f01 -1 unable to bind"]
-        monitors[2].local?.note(lastRuns: [LastRun(log, from: "the log")].compactMap(\.self))
+        monitors[2].local?.note(logs: .init(lastRuns: [LastRun(log, from: "the log")].compactMap(\.self)))
         #expect(blamed == ["2 cannot_start"])
         #expect(text.contains("reset-failed"))
         #expect(!text.contains("has passed"))
@@ -252,6 +354,6 @@ final class DiagnosisTests {
     @Test func `an unauthenticated quorum does not outvote authenticated monitors`() {
         for index in 0..<2 { reply(index, "probing") }
         reply(2, "leader", fsid: "99999999-2222-3333-4444-555555555555", isAuthenticated: false)
-        #expect(blamed == ["2 other_cluster"])
+        #expect(blamed == ["2 other_cluster", "- no_quorum"])
     }
 }

@@ -22,6 +22,13 @@ import Testing
         #expect(run(error)?.ending == .explained)
     }
 
+    @Test func `mkfs is no run, and ends those of the earlier store`() {
+        let created = "2027-01-02T08:00:00.300+0000 7f01  0 created monfs at /srv/a for mon.a"
+        #expect(run(created) == nil)
+        #expect(run(Self.start, Self.error, created) == nil)
+        #expect(run(created, Self.start, Self.error)?.ending == .failedStart)
+    }
+
     @Test func `an error that has ended a running monitor is shown`() {
         #expect(run(Self.start, Self.running, Self.error)?.lines == [Self.error])
     }
@@ -51,7 +58,7 @@ import Testing
         var logs = MonitorLogs(
             of: LocalMonitor(name: "a", path: "/srv/a", monMap: nil), options: MonitorOptions())
         logs.root = root.path
-        #expect(logs.inContainerLog?.lines.first?.hasSuffix(Self.error) == true)
+        #expect(logs.excerpts.lastRuns.last?.lines.first?.hasSuffix(Self.error) == true)
     }
 
     @Test func `the kernel's socket addresses are read in both families`() {

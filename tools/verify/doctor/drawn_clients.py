@@ -53,7 +53,7 @@ def compare_clients(hosts: Hosts, seed: int, count: int = 12) -> None:
             raise Failure(f"{error}\nwith this client:\n{scripts[name]}") from error
         causes = [finding["cause"] for finding in report["findings"]]
         print(f"  {name}: {report['client']} {' '.join(causes)}")
-        if "login_failed" in causes:
+        if {"login_failed", "missing_caps", "command_failed"}.intersection(causes):
             require(len(hosts.working_clients(name)) < 2, f"a false alarm: {report}\nwith this client:\n{scripts[name]}")
 
     with ThreadPoolExecutor(3) as pool:

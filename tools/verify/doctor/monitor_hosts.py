@@ -103,11 +103,14 @@ class Hosts:
         ]
 
     def doctor(self, name: str) -> Any:
-        """Returns doctor's report. If that says that the client works, Ceph's own must. doctor sees that of 16.2."""
+        """Returns doctor's report. If that has no finding, Ceph's own client must work. doctor sees that of 16.2."""
         began = time.monotonic()
-        report = json.loads(self.on(name, "cd $LOCAL; PATH=/usr/bin:$PATH monctl doctor -f json || [[ $? == [23] ]]"))
+        output = self.on(name, "cd $LOCAL; status=0; PATH=/usr/bin:$PATH monctl doctor -f json || status=$?; printf '\\n%s' $status")
+        text, status = output.rstrip().rsplit("\n", 1)
+        report = json.loads(text)
         require(time.monotonic() - began <= 15, "doctor took more than 15 s")
-        if report["client"] == "works" and not report["findings"]:
+        require(status in (("2", "3") if report["findings"] else ("0",)), f"the exit status {status} contradicts the report: {report}")
+        if status == "0":
             working = self.working_clients(name)
             require(len(working) == 2, f"doctor finds no fault, but only these releases of ceph work: {working}")
         return report

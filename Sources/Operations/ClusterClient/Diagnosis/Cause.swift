@@ -1,23 +1,36 @@
 import Consensus
 
-/// A cause that `monctl doctor` can name.
+/// A cause that `monctl doctor` can name, or a symptom that it has seen.
 struct Cause: Equatable, Sendable {
     /// The name in JSON.
     let code: String
     /// The words that follow a subject such as `mon.b`.
     let text: String
-    /// The next step, for any kind of deployment.
+    /// The next step, for any kind of deployment. ``Remedies`` adapts it to the state of the cluster.
     let advice: String
 
     /// All causes. Each comes before those that it can bring about.
-    static let all: [Cause] = [
-        .nameUnresolved, .otherCluster, .addressLost, .wrongOwner, .storeMoved, .diskFull, .storeCorrupt,
-        .cannotStart, .wrongAddress, .notInitialMember, .notRunning, .hostUnreachable, .portFiltered,
-        .portRejected, .oneProtocol, .oneDirection, .largePackets, .diskSlow, .unresponsive, .wrongKey,
-        .oldRelease,
-        .otherMonMap, .clockSkew, .syncing, .sessionLimit, .brokenPath, .tooFewMonitors, .retired,
-        .monHostOutdated, .loginFailed,
-    ]
+    static let all: [Cause] =
+        [
+            .nameUnresolved, .otherCluster, .syncPending, .addressLost, .wrongOwner, .storeCorrupt,
+            .healthError,
+            .storeMoved, .diskFull, .cannotStart, .wrongAddress, .notInitialMember, .notRunning,
+            .hostUnreachable,
+            .portFiltered, .portRejected, .oneProtocol, .oneDirection, .largePackets, .diskSlow,
+            .unresponsive,
+            .wrongKey, .oldRelease, .otherMonMap, .clockSkew, .syncing, .sessionLimit, .brokenPath,
+            .tooFewMonitors, .retired,
+        ] + ofClient + symptoms
+
+    private static let ofClient: [Cause] = [.monHostOutdated, .missingCaps, .loginFailed]
+    private static let symptoms: [Cause] = [.noQuorum, .outOfQuorum, .election, .keyRefused, .commandFailed]
+
+    /// Whether this is only an abnormal observation, whose cause is unknown.
+    var isSymptom: Bool { Self.symptoms.contains(self) }
+    /// Whether this accounts for a failure of this host's client.
+    var explainsClient: Bool { Self.ofClient.contains(self) || self == .commandFailed }
+    /// Whether this can be the reason why a monitor is not in the quorum.
+    var keepsMonitorsOut: Bool { !explainsClient && ![.healthError, .nameUnresolved].contains(self) }
 }
 
 /// The causes that a monitor reports too.
@@ -41,12 +54,17 @@ extension Cause {
         advice: "give the data directory to the monitor's user")
     static let storeMoved = Cause(
         code: "store_moved", text: "has its store in another directory",
-        advice:
-            "keep that directory, and run 'monstore-tool DATA_DIRECTORY compact' while the monitor is stopped"
-    )
+        advice: "keep that directory until a compaction has brought the store back")
     static let diskFull = Cause(
-        code: "disk_full", text: "has a full disk",
-        advice: "free some space, or run 'monstore-tool DATA_DIRECTORY compact', and start the monitor")
+        code: "disk_full", text: "has a full disk", advice: "free some space, or shrink the store")
+    static let syncPending = Cause(
+        code: "sync_pending", text: "would erase its store at its next start",
+        advice:
+            "do not start it before the other monitors have a quorum; if they cannot form one, run "
+            + "'monstore-tool recover --dry-run'")
+    static let healthError = Cause(
+        code: "health_error", text: "has a health error",
+        advice: "follow the details above, or look the code up in docs/operating/health.md")
     static let cannotStart = Cause(
         code: "cannot_start", text: "cannot start",
         advice: "remove this obstacle, and start the monitor")
@@ -105,9 +123,7 @@ extension Cause {
         advice: "give mon_initial_members the names with which the monitors are started, and restart them")
     static let otherMonMap = Cause(
         code: "other_monmap", text: "has a different monmap",
-        advice:
-            "keep all stores, and see what each has with 'monstore-tool DATA_DIRECTORY compare OTHER'; "
-            + "a monitor that has only missed changes needs the current monmap (--inject-monmap)")
+        advice: "keep all stores, and see what each has with 'monstore-tool DATA_DIRECTORY compare OTHER'")
     static let retired = Cause(
         code: "retired", text: "was removed from the monmap",
         advice:
@@ -124,6 +140,28 @@ extension Cause {
         advice:
             "compare this host's keyring, mon_host and auth_ options with those of a host on which 'ceph' works"
     )
+    static let missingCaps = Cause(
+        code: "missing_caps", text: "lacks the capabilities for 'ceph status'",
+        advice:
+            "use a client with the capability mon 'allow r', or change this one's with 'ceph auth caps', "
+            + "which replaces all of them")
+}
+
+/// The symptoms.
+extension Cause {
+    private static let readOn =
+        "read what the monitors have logged; if this lasts, run 'monctl doctor' as root on each monitor's host"
+
+    static let noQuorum = Cause(code: "no_quorum", text: "shows no quorum", advice: readOn)
+    static let outOfQuorum = Cause(code: "out_of_quorum", text: "is outside the quorum", advice: readOn)
+    static let election = Cause(code: "election", text: "has just had an election", advice: readOn)
+    static let keyRefused = Cause(
+        code: "key_refused", text: "has a mon. key that the quorum does not accept everywhere",
+        advice: "compare the keyring in each monitor's data directory with 'ceph auth get mon.'")
+    static let commandFailed = Cause(
+        code: "command_failed", text: "cannot run 'ceph status'",
+        advice:
+            "run 'monctl doctor' on another host, which shows whether this host or the monitors are at fault")
 }
 
 /// A cause with its evidence.
@@ -136,7 +174,8 @@ struct QuorumFinding: Sendable {
     var summary: String?
     /// Replaces the cause's general advice.
     var ownAdvice: String?
-    var advice: String { ownAdvice ?? cause.advice }
+    /// Further lines of evidence.
+    var details: [String] = []
 
     init(
         _ cause: Cause, _ evidence: String, monitor: Int? = nil, summary: String? = nil, advice: String? = nil

@@ -1,11 +1,20 @@
 import CephEncoding
 import Messenger
-import NIOPosix
 
 /// Whether `ceph status` works on this host. Only that command can prove it. An imitation of its steps explains a failure.
 enum ClientLogin: Equatable, Sendable {
-    case accepted, refused, unanswered
-    /// Nothing is known about the client, for this reason.
+    case accepted
+    /// No `ceph` command is installed, and the imitation works.
+    case imitated
+    /// The monitors refuse to authenticate the client.
+    case refused
+    /// The client authenticates, but lacks the capability for `status`.
+    case denied
+    /// No monitor in `mon_host` replies.
+    case unanswered
+    /// The command fails in this way, which shows no side to be at fault.
+    case failed(String)
+    /// No `ceph` command is installed, and the imitation lacks its configuration or key, for this reason.
     case untested(String)
     /// The configuration or the keyring is of no use to Ceph's client, for this reason.
     case misconfigured(String)
@@ -13,6 +22,10 @@ enum ClientLogin: Equatable, Sendable {
     case stranded([EntityAddress])
 
     private typealias Deadline = ContinuousClock.Instant
+
+    var works: Bool { self == .accepted || self == .imitated }
+    var hasFailed: Bool { !works && untestedReason == nil }
+    var untestedReason: String? { if case .untested(let reason) = self { reason } else { nil } }
 
     /// Takes up to eight seconds.
     init(on host: HostFacts) async {
@@ -25,12 +38,14 @@ enum ClientLogin: Equatable, Sendable {
         let own = await imitation
         if reply?.output?.contains(#""quorum_names""#) == true {
             self = .accepted
-        } else if own != .accepted {
+        } else if let reply, reply.output == nil {
+            self = own
+        } else if let reason = own.untestedReason {
+            self = .misconfigured("'ceph status' fails: \(reason)")
+        } else if own.hasFailed {
             self = own
         } else if reply?.isLate ?? true {
-            self = .untested("'ceph status' gave no reply within 8 s, although monctl's own client works")
-        } else if reply?.output == nil {
-            self = .untested("no 'ceph' command is installed; monctl's own client works")
+            self = .failed("'ceph status' gave no reply within 8 s, although monctl's own client works")
         } else {
             self = .misconfigured(
                 "'ceph status' fails, although monctl's own client works. Run it to see why, and look for client "
@@ -42,12 +57,11 @@ enum ClientLogin: Equatable, Sendable {
         do {
             let configuration = try await host.readStrictly()
             let result = await run(configuration, until: deadline)
-            let lacksKey = result != .accepted && configuration.missingKeyring != nil
+            let lacksKey = result == .refused && configuration.missingKeyring != nil
             return lacksKey ? .untested("the key of \(configuration.name) was not found") : result
         } catch let error as RejectedByCeph {
             return .misconfigured("\(error)")
         } catch {
-            // This user may not be the one who runs `ceph`, and a monitor's host need not have a client's key.
             return .untested("\(error)")
         }
     }
@@ -57,45 +71,19 @@ enum ClientLogin: Equatable, Sendable {
         -> ClientLogin
     {
         let listed = configuration.monitors.compactMap(\.addresses.first)
-        let first = await hunt(listed, configuration, until: deadline) { client in
+        let first = await SessionHunt(listed, configuration, until: deadline) { client in
             try await client.connect()
             return client.monMap?.monitors.compactMap(\.value.publicAddresses.addresses.first) ?? []
         }
         guard let members = first.value else { return first.isRefused ? .refused : .unanswered }
-        let second = await hunt(members, configuration, until: deadline) { client in
+        let second = await SessionHunt(members, configuration, until: deadline) { client in
             try await client.command(#"{"prefix":"status","format":"json"}"#)
         }
         guard let reply = second.value else { return second.isRefused ? .refused : .stranded(members) }
-        return reply.code == 0
-            ? .accepted : .untested("\(configuration.name) logs in, but 'status' fails: \(reply.status)")
-    }
-
-    /// Runs a session with each address at once, and returns the first result.
-    private static func hunt<Value: Sendable>(
-        _ addresses: [EntityAddress], _ configuration: MonClientConfiguration, until deadline: Deadline,
-        _ work: @escaping @Sendable (MonClient) async throws -> Value
-    ) async -> (value: Value?, isRefused: Bool) {
-        let clients = addresses.map { address in
-            var single = configuration
-            single.monitors = [EntityAddressVector([address])]
-            single.onlyKind = address.kind
-            return MonClient(group: MultiThreadedEventLoopGroup.singleton, configuration: single)
+        return switch reply.code {
+        case 0: .imitated
+        case -13: .denied  // EACCES
+        default: .failed("\(configuration.name) logs in, but 'status' fails: \(reply.status)")
         }
-        // Only a shutdown ends a connection attempt.
-        let timeout = Task {
-            try? await Task.sleep(until: deadline)
-            for client in clients { await client.shutdown() }
-        }
-        var outcome = (value: Value?.none, isRefused: false)
-        await withThrowingTaskGroup(of: Value.self) { group in
-            for client in clients { group.addTask { try await work(client) } }
-            while outcome.value == nil, let result = await group.nextResult() {
-                outcome.value = try? result.get()
-                if case .failure(MonClientError.authentication) = result { outcome.isRefused = true }
-            }
-            timeout.cancel()
-        }
-        await timeout.value
-        return outcome
     }
 }

@@ -9,6 +9,8 @@ struct ClusterView: Sendable {
     let holder: String
     /// The status of a monitor in a quorum that is a majority of that monmap.
     let quorum: MonitorStatus?
+    /// Whether any monitor of this cluster is in a quorum, even with another monmap.
+    let hasLiveQuorum: Bool
     /// Whether that monmap is an edit with which its monitor has not run yet.
     let isMonMapUnused: Bool
     /// A monitor that this monmap lacks, and whose history may be the right one: it is in a quorum, or the monmap is unused.
@@ -32,6 +34,7 @@ struct ClusterView: Sendable {
         let quorums = statuses.filter(\.isInQuorum)
         (self.fsid, monmap, holder) = (fsid, newest?.1, "mon.\(newest?.0 ?? "")")
         quorum = quorums.first { $0.members.count { members.contains($0.name) } > members.count / 2 }
+        hasLiveQuorum = !quorums.isEmpty
         let current = quorum?.monmap.epoch == epoch
         restarted = maps.first { !current && newest?.1.conflicts(with: $0.1) == true }
         // A removal takes effect at once, so only a monmap that was the same at the first look counts.

@@ -28,9 +28,18 @@ extension FaultRules {
             monitor.report.status.map({ $0.monmap.fsid != cluster.fsid }) ?? true
         else { return [] }
         if let fault = foreignStore(local) ?? misnamedStore(local) { return [fault] }
-        let faults = local.faults.filter { $0.cause != .addressLost || !monitor.isConnected }
+        let faults = local.faults.filter { fault in
+            switch fault.cause {
+            case .addressLost: !monitor.isConnected
+            // With a quorum to copy from, a start is what a pending sync needs.
+            case .syncPending: !cluster.hasLiveQuorum
+            default: true
+            }
+        }
         // The start check meets the same faults, but gives them no code of their own.
-        return [faults, local.obstacles].first { !$0.isEmpty } ?? [stop(of: local)].compactMap(\.self)
+        var found = [faults, local.obstacles].first { !$0.isEmpty } ?? [stop(of: local)].compactMap(\.self)
+        if !found.isEmpty { found[0].details += local.storeWarnings }
+        return found
     }
 
     func faults(ofRunning monitor: ObservedMonitor) -> [QuorumFinding] {
@@ -38,13 +47,18 @@ extension FaultRules {
         let isInQuorum = cluster.isInQuorum(monitor)
         let listening = listeningFault(of: monitor, local)
         // A monitor that listens at another address does not need the one in its monmap.
-        let needsAddress = !isInQuorum && !monitor.isConnected && listening == nil
+        let needsAddress = !isReached(monitor) && listening == nil
         var faults = local.faults.filter { $0.cause != .addressLost || needsAddress }
         faults += local.obstacles.filter { $0.cause == .wrongKey && !isInQuorum }
         if local.isStuckInSync, monitor.report.status == nil || !isInQuorum {
             faults.append(QuorumFinding(.diskSlow, "one of its threads keeps waiting for a sync of the disk"))
         }
         return faults + [listening].compactMap(\.self)
+    }
+
+    /// Whether this host or a peer reaches the monitor. A single monitor has a quorum even if nobody does.
+    private func isReached(_ monitor: ObservedMonitor) -> Bool {
+        monitor.isConnected || cluster.isInQuorum(monitor) && cluster.quorum?.members.count != 1
     }
 
     /// A store of another cluster explains its monitor's addresses and keys too.
@@ -78,7 +92,8 @@ extension FaultRules {
         if let run = local.lastRuns.first(where: { $0.ending == .crash }) {
             return QuorumFinding(.notRunning, "\(fact), and \(run.source) ends with a crash: \(run.lines[0])")
         }
-        return local.isKnownToBeStopped ? QuorumFinding(.notRunning, fact) : nil
+        let mask = local.unmaskCommands.isEmpty ? "" : ", and its systemd unit is masked"
+        return local.isKnownToBeStopped ? QuorumFinding(.notRunning, fact + mask) : nil
     }
 
     private func listeningFault(of monitor: ObservedMonitor, _ local: LocalMonitor) -> QuorumFinding? {
@@ -91,15 +106,11 @@ extension FaultRules {
             )
         }
         let wanted = monitor.addresses.map(\.socket)
-        guard
-            !sockets.contains(where: { own in
-                wanted.contains { $0.port == own.port && (own.isBlank || $0 == own) }
-            })
-        else { return nil }
+        guard !monitor.listensAtOwnAddress else { return nil }
         // Any other address may be the inside of a translation.
         let others = cluster.monmap?.mons.flatMap(\.addresses) ?? []
         let isHidden = sockets.allSatisfy(\.isLoopback) && !others.allSatisfy(\.socket.isLoopback)
-        guard isHidden || !wanted.isEmpty && !monitor.isConnected && !cluster.isInQuorum(monitor) else {
+        guard isHidden || !wanted.isEmpty && !isReached(monitor) else {
             return nil
         }
         let expected =

@@ -108,7 +108,7 @@ extension FaultRules {
         let isClosed = monitor.ports.allSatisfy { $0 == .closed }
         // Behind NAT, a host may be unable to reach its own public address.
         if let local = monitor.local, local.isRunning,
-            local.isTranslated || isClosed || cluster.isInQuorum(monitor)
+            local.isTranslated || isClosed || cluster.isInQuorum(monitor) && !monitor.listensAtOwnAddress
         {
             return nil
         }

@@ -7,14 +7,27 @@ struct FaultRules: Sendable {
     let monitors: [ObservedMonitor]
     let cluster: ClusterView
     let login: ClientLogin
+    /// Nil if no quorum has reported its health.
+    let health: QuorumReport?
 
-    init(_ monitors: [ObservedMonitor], _ host: HostFacts, login: ClientLogin) {
-        (self.monitors, self.host, self.login) = (monitors, host, login)
+    init(_ monitors: [ObservedMonitor], _ host: HostFacts, login: ClientLogin, health: QuorumReport? = nil) {
+        self.monitors = monitors
+        self.host = host
+        self.login = login
+        self.health = health
         cluster = ClusterView(monitors, host)
     }
 
-    /// The findings, with causes before their consequences.
+    /// Every abnormal observation, with causes before their consequences.
     var findings: [QuorumFinding] {
+        var found = causes + healthErrors
+        found += [clientFault(besides: found)].compactMap(\.self)
+        found += symptoms(besides: found)
+        return Cause.all.flatMap { cause in found.filter { $0.cause == cause } }
+    }
+
+    /// The faults of the monitors and the network.
+    private var causes: [QuorumFinding] {
         // Any other advice would favor one of the two sides.
         if let split { return [split] }
         let shared = [sharedPathFault, ownKeyFault].compactMap(\.self)
@@ -26,12 +39,10 @@ struct FaultRules: Sendable {
                 found.append(finding)
             }
         }
-        if let renumbered = renumbering(among: found) { return renumbered }
-        if shared.isEmpty {
-            found += brokenPaths(except: Set(found.compactMap(\.monitor)))
-            found += [missingMajority, clientFault].compactMap(\.self)
-        }
-        return Cause.all.flatMap { cause in found.filter { $0.cause == cause } }
+        if isCutOff { return found.filter { $0.monitor.map { monitors[$0].local != nil } ?? false } }
+        guard shared.isEmpty else { return found }
+        return found + brokenPaths(except: Set(found.compactMap(\.monitor)))
+            + [missingMajority].compactMap(\.self)
     }
 
     private func faults(of monitor: ObservedMonitor) -> [QuorumFinding] {
@@ -56,21 +67,11 @@ struct FaultRules: Sendable {
         return facts + [path]
     }
 
-    /// The findings if this host has lost a monitor's address and no quorum is seen. The probes then say nothing about the other
+    /// Whether this host has lost a monitor's address and no quorum is seen. The probes then say nothing about the other
     /// monitors: their addresses or the routes to them have probably changed too.
-    private func renumbering(among found: [QuorumFinding]) -> [QuorumFinding]? {
-        let local = found.filter { $0.monitor.map { monitors[$0].local != nil } ?? false }
-        guard cluster.quorum == nil, local.contains(where: { $0.cause == .addressLost }) else { return nil }
-        let moves = (cluster.monmap?.mons ?? []).map { "--move \($0.name)=ADDRESS" }.joined(separator: " ")
-        return local.map { finding in
-            guard finding.cause == .addressLost else { return finding }
-            var finding = finding
-            finding.ownAdvice =
-                "give this host its address back. If the hosts were renumbered, stop the monitors, and run this on each of "
-                + "their stores, with every monitor's present address: monstore-tool DATA_DIRECTORY monmap \(moves). "
-                + "If the address is translated (NAT), give the local address with --public-bind-addr"
-            return finding
-        }
+    var isCutOff: Bool {
+        cluster.quorum == nil
+            && monitors.contains { $0.local != nil && faults(of: $0).contains { $0.cause == .addressLost } }
     }
 
     /// A monitor that a newer monmap lacks is in use, as after a recovery whose retired monitors were started again.
@@ -107,54 +108,5 @@ struct FaultRules: Sendable {
         return QuorumFinding(
             .tooFewMonitors, "\(running) of \(count) can be reached, and a quorum needs \(count / 2 + 1)",
             summary: "the cluster \(Cause.tooFewMonitors.text)")
-    }
-
-    /// A login waits for an election, which is no fault of the client.
-    private var isStable: Bool {
-        monitors.contains { $0.earlier.status?.isInQuorum == true && $0.isInSameElectionEpoch }
-    }
-
-    /// The kinds of clients that have no address to use. Others work, so this is no fault.
-    var protocolNotes: [String] {
-        let inMonMap = cluster.monmap?.mons.flatMap(\.addresses) ?? []
-        let listed = host.client.monitors.flatMap(\.addresses)
-        let clients: [(EntityAddress.Kind, String)] = [
-            (.legacy, "msgr v1 address, which kernel clients need before Linux 5.11, or without ms_mode"),
-            (.msgr2, "msgr v2 address, which kernel clients need with ms_mode=crc or secure"),
-        ]
-        return clients.compactMap { kind, text in
-            [("the monmap", inMonMap), ("mon_host", listed)]
-                .first { _, addresses in !addresses.isEmpty && !addresses.contains { $0.kind == kind } }
-                .map { "\($0.0) has no \(text)" }
-        }
-    }
-
-    /// Why `ceph` fails on this host although the monitors are not at fault.
-    private var clientFault: QuorumFinding? {
-        if case .misconfigured(let reason) = login { return QuorumFinding(.loginFailed, reason) }
-        if login == .refused {
-            return QuorumFinding(.loginFailed, "the monitors refuse \(host.clientKeyText)")
-        }
-        if case .stranded(let addresses) = login, isStable {
-            return QuorumFinding(
-                .loginFailed,
-                "\(host.client.name) logs in through mon_host, and then turns to the monmap's addresses, which do not "
-                    + "reply: \(addresses.map(\.description).joined(separator: ", "))",
-                advice: "let this host connect to those addresses and ports")
-        }
-        guard login != .accepted, let quorum = cluster.quorum, !host.client.monitors.isEmpty else {
-            return nil
-        }
-        let listed = host.client.monitors.flatMap(\.addresses)
-        guard monitors.contains(where: { cluster.isInQuorum($0) && $0.shares(listed) }) else {
-            let (own, members) = (Set(listed.map { "\($0.socket)" }).sorted(), quorum.members.map(\.text))
-            return QuorumFinding(
-                .monHostOutdated,
-                "mon_host has \(own.joined(separator: ", ")), and the quorum is \(members.joined(separator: ", "))"
-            )
-        }
-        guard login == .unanswered, isStable else { return nil }
-        return QuorumFinding(
-            .loginFailed, "the monitors have a quorum, but \(host.client.name) gets no reply")
     }
 }

@@ -58,7 +58,6 @@ package struct HostFacts: Sendable {
                 unexamined.append("\(monitor.path), whose monmap has no mon.\(monitor.name)")
             } else {
                 monitors.append(monitor)
-                unexamined += monitor.unexamined
             }
         }
         await findIgnoredLines()
@@ -146,20 +145,36 @@ package struct HostFacts: Sendable {
     }
 
     private func readMonitors(_ check: @escaping StartCheck) async -> [LocalMonitor] {
-        await Deployment.dataDirectories(configured: dataDirectory(of: "*"), fsid: fsid).mapConcurrently {
-            name, path in
+        let directories = Deployment.dataDirectories(configured: dataDirectory(of: "*"), fsid: fsid)
+        return await directories.mapConcurrently { name, path in
             async let failures = blocking(atMost: .seconds(5)) { check(startArguments(name, path)) }
             let files = await blocking(atMost: .seconds(2)) {
                 LocalMonitor(name: name, path: path, options: monitorOptions(name))
             }
             guard let files else { return LocalMonitor(stalled: name, path: path) }
-            let logs = MonitorLogs(of: files, options: monitorOptions(name))
-            async let lastRuns = blocking(atMost: .seconds(4)) { logs.lastRuns }
+            let logs = MonitorLogs(
+                of: files, options: monitorOptions(name),
+                sharing: logSharing(of: name, among: directories.map(\.name)))
+            async let excerpts = blocking(atMost: .seconds(4)) { logs.excerpts }
             var monitor = await blocking(atMost: .seconds(4), files.withStore) ?? files.withUnreadStore()
-            monitor.note(lastRuns: await lastRuns)
+            monitor.note(logs: await excerpts)
             monitor.note(startFailures: await failures)
             return monitor
         }
+    }
+
+    /// Which other daemons the configuration gives the log file of a monitor.
+    private func logSharing(of name: String, among monitors: [String]) -> MonitorLogs.Sharing {
+        func logFile(_ daemon: AuthEntityName) -> String? {
+            let options = try? MonClientConfiguration.options(
+                file: file, of: daemon, cluster: cluster, isDaemon: true)
+            return options.map { $0.expand($0.string(.log_file)) }
+        }
+        let own = logFile(AuthEntityName(.mon, name))
+        if monitors.contains(where: { $0 != name && logFile(AuthEntityName(.mon, $0)) == own }) {
+            return .monitors
+        }
+        return logFile(AuthEntityName(.osd, "0")) == own ? .otherDaemons : .nobody
     }
 
     private func configurationFile(ofMonitorAt path: String) -> String? {
@@ -185,6 +200,15 @@ package struct HostFacts: Sendable {
 
     var monitorKey: CryptoKey? {
         monitors.lazy.compactMap(\.key).first ?? client.keyring.keys[AuthEntityName(.mon)]?.key
+    }
+
+    /// A client with the `mon.` key, which works even if this host's own client is locked out.
+    var monitorClient: MonClientConfiguration? {
+        guard let monitorKey else { return nil }
+        var configuration = client
+        configuration.name = AuthEntityName(.mon)
+        configuration.keyring = KeyRing([AuthEntityName(.mon): EntityAuth(key: monitorKey)])
+        return configuration
     }
 
     /// The system that manages the monitors; nil if this host has no files that show it.

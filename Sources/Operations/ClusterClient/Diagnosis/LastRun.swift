@@ -24,6 +24,8 @@ struct LastRun: Equatable, Sendable {
             log.lastIndex { Self.isStart($0) || $0.contains("systemd[1]: Starting ") }
             ?? log.lastIndex { $0.contains("systemd[1]: Started ") }
         let run = log[(start ?? 0)...]
+        // mkfs writes to the log too, and earlier lines are about another store.
+        guard !run.contains(where: { $0.contains("created monfs at ") }) else { return nil }
         let (ending, own) = Self.ending(of: run.filter { !$0.contains("systemd[1]: ") })
         let verdicts = run.filter { line in
             line.contains("systemd[1]: ") && Self.verdictsOfSystemd.contains { line.contains($0) }
@@ -53,6 +55,8 @@ struct LastRun: Equatable, Sendable {
     /// A crash report repeats recent lines, each after a counter such as `-17> `.
     static func isStart(_ line: String) -> Bool { line.contains("ceph-mon, pid ") && !line.contains(/\d>\s/) }
 
+    static func isError(_ line: String) -> Bool { line.contains(/\s[0-9a-f]+ +-1\s/) }
+
     private static func ending(of run: [String]) -> (Ending, [String]) {
         if let crash = run.first(where: {
             $0.contains("FAILED ceph_assert") || $0.contains("*** Caught signal")
@@ -60,7 +64,7 @@ struct LastRun: Equatable, Sendable {
             return (.crash, [crash])
         }
         // An error that many lines have followed has not ended the run.
-        let errors = run.suffix(20).filter { $0.contains(/\s[0-9a-f]+ +-1\s/) }.suffix(2)
+        let errors = run.suffix(20).filter(isError).suffix(2)
         guard let last = errors.last else { return (.silent, run.suffix(2)) }
         let states = ["(probing)", "(synchronizing)", "(electing)", "(leader)", "(peon)"]
         let isStarting =

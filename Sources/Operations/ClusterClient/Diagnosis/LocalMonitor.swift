@@ -11,6 +11,9 @@ import SystemSupport
 
 /// A monitor's data directory on this host.
 struct LocalMonitor: Sendable {
+    /// The result of `check`, which has found an error or none.
+    enum Condition: Sendable { case corrupt, withoutErrors }
+
     let name: String
     let path: String
     /// The process that has the store open.
@@ -33,10 +36,18 @@ struct LocalMonitor: Sendable {
     private(set) var faults: [QuorumFinding] = []
     /// The failures of the start check.
     private(set) var obstacles: [QuorumFinding] = []
-    /// Empty unless the monitor is stopped, or has just restarted.
-    private(set) var lastRuns: [LastRun] = []
+    /// Nil if `check` has not judged the store.
+    private(set) var condition: Condition?
+    /// The findings of `check` that are no errors.
+    private(set) var storeWarnings: [String] = []
+    /// The keys and capabilities in the store of a running monitor; nil if they were not read.
+    private(set) var keys: CephMap<AuthEntityName, EntityAuth>?
+    private(set) var logs = MonitorLogs.Excerpts()
+    /// Empty unless the monitor's systemd unit is masked.
+    private(set) var unmaskCommands: [String] = []
     private(set) var unexamined: [String] = []
 
+    var lastRuns: [LastRun] { logs.lastRuns }
     var isRunning: Bool { holder != nil }
     var addresses: [EntityAddress] { monMap?.mons.first { $0.name == name }?.addresses ?? [] }
 
@@ -74,9 +85,10 @@ struct LocalMonitor: Sendable {
         isTranslated =
             EntityAddress(options.string(.public_bind_addr))?.socket.isBlank == false
             || Deployment(dataDirectory: path) == .rook
+        unmaskCommands = SystemdUnit(of: self)?.unmaskCommands ?? []
     }
 
-    /// Reads the store for about two seconds, and checks the address in its monmap.
+    /// Reads the monmaps and the `mon.` key from the store, and checks the monitor's address.
     func withStore() -> LocalMonitor {
         var monitor = self
         do { if isKnownToBeStopped || isRunning { try monitor.readStore() } } catch { monitor.note(error) }
@@ -93,23 +105,61 @@ struct LocalMonitor: Sendable {
     /// The same monitor, after ``withStore()`` has not ended in time.
     func withUnreadStore() -> LocalMonitor {
         var monitor = self
-        monitor.unexamined.append(
-            "the store of mon.\(name), which was not read in time; run 'monstore-tool \(path) check'")
+        monitor.unexamined.append("the monmap of mon.\(name), which was not read in time")
         return monitor
     }
 
-    private mutating func note(_ error: any Error) {
-        if (error as? StoreError)?.meansLostData == true, !isRunning {
-            faults.append(QuorumFinding(.storeCorrupt, "\(error)"))
-        } else {
-            unexamined.append("the store of mon.\(name): \(error)")
+    /// Checks the store of a stopped monitor, or reads the keys of a running one. Takes up to eight seconds.
+    func examined() async -> LocalMonitor {
+        var monitor = self
+        if isRunning {
+            monitor.keys =
+                await blocking(atMost: .seconds(8)) {
+                    try? Self.keys(in: SnapshotStore(path: "\(path)/store.db"))
+                } ?? nil
+        } else if isKnownToBeStopped {
+            let result = await blocking(atMost: .seconds(8)) {
+                Result { try CheckReport(of: MonitorDirectory(path: path)) }
+            }
+            do { monitor.note(check: try result?.get()) } catch { monitor.note(error) }
         }
+        return monitor
     }
 
-    /// - Parameter lastRuns: nil if the logs were not read in time.
-    mutating func note(lastRuns: [LastRun]?) {
-        self.lastRuns = lastRuns ?? []
-        guard lastRuns == nil || isKnownToBeStopped && self.lastRuns.isEmpty else { return }
+    /// - Parameter report: nil if `check` has not ended in time.
+    mutating func note(check report: CheckReport?) {
+        guard let report else {
+            return unexamined.append(
+                "the store of mon.\(name), which was not checked in time; run 'monstore-tool \(path) check'")
+        }
+        var errors = report.faults.filter { $0.severity == .error && $0 != report.pendingSync }
+        // The keyring is no part of the store, and no repair restores it.
+        if let index = errors.firstIndex(where: { $0.location == "keyring" }) {
+            let keyring = errors.remove(at: index)
+            faults.append(
+                QuorumFinding(.cannotStart, "check: \(keyring.summary)", advice: keyring.fixText(path: path)))
+        }
+        condition = errors.isEmpty ? .withoutErrors : .corrupt
+        storeWarnings = report.faults.filter { $0.severity != .error }.prefix(3).map {
+            "check: \($0.summary)"
+        }
+        if let sync = report.pendingSync {
+            faults.append(QuorumFinding(.syncPending, "check: \(sync.summary)"))
+        }
+        guard let first = errors.first else { return }
+        faults.append(QuorumFinding(.storeCorrupt, "check finds \(report.verdict): \(first.summary)"))
+    }
+
+    private mutating func note(_ error: any Error) {
+        let text = "the store of mon.\(name): \(error)"
+        if !unexamined.contains(text) { unexamined.append(text) }
+    }
+
+    /// - Parameter logs: nil if they were not read in time.
+    mutating func note(logs: MonitorLogs.Excerpts?) {
+        self.logs = logs ?? MonitorLogs.Excerpts()
+        unexamined += self.logs.unexamined
+        guard logs == nil || isKnownToBeStopped && lastRuns.isEmpty && !isNew else { return }
         unexamined.append("how the last run of mon.\(name) ended: no log of it could be read")
     }
 
@@ -149,15 +199,17 @@ struct LocalMonitor: Sendable {
         }
     }
 
+    /// - Parameter required: the percentage of free space that a start must exceed.
+    mutating func note(free: UInt64, of total: UInt64, required: Int) {
+        guard total > 0, Int(Double(free) * 100 / Double(total)) <= required else { return }
+        let evidence =
+            "\(path) has \(CephUnits.bytes(free)) free, and mon_data_avail_crit requires more than \(required) %"
+        faults.append(QuorumFinding(.diskFull, evidence))
+    }
+
     private mutating func checkFiles(_ options: MonitorOptions) throws {
-        let (space, least): (_, Int) = (try FileSystemSpace(of: path), options.int(.mon_data_avail_crit))
-        if space.total > 0, Int(Double(space.available) * 100 / Double(space.total)) <= least {
-            faults.append(
-                QuorumFinding(
-                    .diskFull,
-                    "\(path) has \(CephUnits.bytes(space.available)) free, and mon_data_avail_crit requires more than \(least) %"
-                ))
-        }
+        let space = try FileSystemSpace(of: path)
+        note(free: space.available, of: space.total, required: options.int(.mon_data_avail_crit))
         guard !isRunning, let owner = NewDataDirectory.owner(for: path) else { return }
         let files =
             [path, "\(path)/keyring", "\(path)/store.db"]
@@ -169,7 +221,6 @@ struct LocalMonitor: Sendable {
     }
 
     private mutating func readStore() throws {
-        let deadline = ContinuousClock.now + .seconds(2)
         let store = try SnapshotStore(path: "\(path)/store.db")
         let stored = try StoredMonMap(in: store)
         (monMap, isNew) = (MemberList(stored.map), stored.version == nil)
@@ -183,13 +234,12 @@ struct LocalMonitor: Sendable {
             }
         }
         // A monitor with cipher settings prefers the key in its store, which a rotation has made newer than the keyring.
-        if stored.map.hasCiphers, let version = try store.version(.lastCommitted(StorePrefix.auth)) {
-            key = try MapVersions(reader: store).auth(version).keys.secrets[AuthEntityName(.mon)]?.key ?? key
-        }
-        guard !isRunning else { return }
-        try store.forEach { _, _, _ in ContinuousClock.now < deadline }
-        if ContinuousClock.now >= deadline {
-            unexamined.append("the rest of the store of mon.\(name); run 'monstore-tool \(path) check'")
+        if stored.map.hasCiphers { key = try Self.keys(in: store)?[AuthEntityName(.mon)]?.key ?? key }
+    }
+
+    private static func keys(in store: SnapshotStore) throws -> CephMap<AuthEntityName, EntityAuth>? {
+        try store.version(.lastCommitted(StorePrefix.auth)).map {
+            try MapVersions(reader: store).auth($0).keys.secrets
         }
     }
 }

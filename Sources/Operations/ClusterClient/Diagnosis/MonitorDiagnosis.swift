@@ -1,51 +1,76 @@
 import ByteText
 import CephCommon
 import CephEncoding
-import ClusterRecovery
-import Consensus
 
 /// The state of each monitor, and why any is out of the quorum, as far as this host can find out.
+///
+/// Every abnormal observation is a finding, with or without a cause, and only a diagnosis without findings gives the all-clear.
 package struct MonitorDiagnosis: Sendable {
     private let host: HostFacts
     private let rules: FaultRules
     private let findings: [QuorumFinding]
     private var cluster: ClusterView { rules.cluster }
+    private var remedies: Remedies { Remedies(rules: rules) }
 
-    /// - Parameter isThorough: whether to take up to eight seconds instead of four, and to examine keys, clocks and rates.
+    /// - Parameter isThorough: whether to take up to eight seconds instead of four, and to examine stores, keys, clocks and rates.
     package init(_ host: HostFacts, isThorough: Bool) async {
         async let login = isThorough ? ClientLogin(on: host) : .untested("it is the caller")
-        self.init(await MonitorSurvey(host, isThorough: isThorough).monitors, host, login: await login)
+        async let examined = host.monitors.mapConcurrently { await $0.examined() }
+        let survey = await MonitorSurvey(host, isThorough: isThorough)
+        let locals = await examined
+        let monitors = survey.monitors.map { known in
+            var monitor = known
+            monitor.local = locals.first { $0.path == known.local?.path }
+            return monitor
+        }
+        self.init(monitors, host, login: await login, health: survey.health)
     }
 
-    init(_ monitors: [ObservedMonitor], _ host: HostFacts, login: ClientLogin) {
-        (self.host, rules) = (host, FaultRules(monitors, host, login: login))
+    init(_ monitors: [ObservedMonitor], _ host: HostFacts, login: ClientLogin, health: QuorumReport? = nil) {
+        self.host = host
+        rules = FaultRules(monitors, host, login: login, health: health)
         findings = rules.findings
     }
 
-    /// 0 for a full quorum, 2 if a cause was found, and 3 for neither.
+    /// 0 if there is no finding and a login has worked, 2 if a cause was found, and 3 for neither.
     package var exitStatus: Int32 {
-        // A healthy cluster may have directories of monitors that are no members.
-        let isHarmless = findings.allSatisfy { finding in
-            guard let monitor = finding.monitor.map({ rules.monitors[$0] }) else { return false }
-            return !cluster.isMember(monitor) && monitor.local?.isRunning == false
-        }
-        let hasClientFailed = rules.login != .accepted && untestedClient == nil
-        return isHarmless && cluster.hasFullQuorum && !hasClientFailed ? 0 : findings.isEmpty ? 3 : 2
+        if findings.isEmpty, rules.login.works { return 0 }
+        return findings.allSatisfy(\.cause.isSymptom) ? 3 : 2
     }
 
-    private var untestedClient: String? {
-        if case .untested(let reason) = rules.login { reason } else { nil }
-    }
-
-    private var notes: [String] { rules.protocolNotes + host.ignoredLines }
-
+    /// The result of a diagnosis without findings.
     private var verdict: String {
-        guard exitStatus == 0 else {
-            return
-                "No cause found. An election may be in progress; if this lasts, run 'monctl doctor' as root on each monitor's host."
+        if let reason = rules.login.untestedReason {
+            return "The quorum is full, but this host's client was not tested: \(reason)"
         }
-        return untestedClient.map { "The monitors are fine. This host's client was not tested: \($0)" }
-            ?? "No fault found."
+        return rules.login == .accepted
+            ? "No fault found."
+            : "The monitors are fine, and monctl's own client works; no 'ceph' command is installed."
+    }
+
+    private var notes: [String] {
+        // The findings cover MON_DOWN.
+        let warnings = (rules.health?.checks ?? []).filter { !$0.check.isError && $0.code != "MON_DOWN" }
+            .map { code, check in
+                "health warning \(code): " + ([check.summary.message] + check.details).joined(separator: "; ")
+            }
+        // The start check does not see the command line of a running monitor, so its failure proves nothing.
+        let obstacles = rules.monitors.compactMap(\.local).filter(\.isRunning).flatMap { local in
+            local.obstacles.map { "mon.\(local.name) runs, but may not start again: \($0.evidence)" }
+        }
+        return warnings + obstacles + rules.protocolNotes + host.ignoredLines
+    }
+
+    /// What the monitors have logged recently, by source. Empty without a finding.
+    private var complaints: [(source: String, lines: [String])] {
+        guard !findings.isEmpty else { return [] }
+        let suspects = findings.compactMap(\.monitor).compactMap { rules.monitors[$0].name }
+        let own = rules.monitors.compactMap(\.local).map {
+            ("the log of mon.\($0.name)", $0.logs.recentLines)
+        }
+        return ([("the cluster log", rules.health?.complaints(about: suspects) ?? [])] + own).filter {
+            !$1.isEmpty
+        }
     }
 
     package var text: String {
@@ -53,7 +78,9 @@ package struct MonitorDiagnosis: Sendable {
         let remarks = [
             notes.map { "Note: \($0)" }, ["Not examined:"] + unexamined.map { "  \($0)" },
         ]
-        let sections = ([monitorLines] + causes + rules.monitors.map(lastRunLines) + remarks).filter {
+        let logged = complaints.map { source, lines in ["Recently in \(source):"] + lines.map { "  \($0)" } }
+        let sections = ([monitorLines] + causes + logged + rules.monitors.map(lastRunLines) + remarks).filter
+        {
             !$0.isEmpty
         }
         return sections.map { $0.map { Escape.terminal($0.onOneLine) + "\n" }.joined() }.joined(
@@ -82,8 +109,7 @@ package struct MonitorDiagnosis: Sendable {
 
     private func state(of index: Int) -> String {
         let monitor = rules.monitors[index]
-        let own = monitor.report.status.flatMap { monitor.name ?? $0.name == $0.name ? $0 : nil }
-        let known = own.flatMap { MemberState(rawValue: $0.state) }.map {
+        let known = monitor.state.map {
             $0.rawValue + (monitor.report.isAuthenticated ? "" : " (unauthenticated)")
         }
         let causes = findings.filter { $0.monitor == index && $0.cause != .retired }.map(\.cause.text)
@@ -102,57 +128,19 @@ package struct MonitorDiagnosis: Sendable {
 
     private func lines(ofFinding index: Int) -> [String] {
         let finding = findings[index]
-        return [
-            "\(index == 0 ? "Most likely cause" : "Also"): \(headline(finding))",
-            "  evidence: \(finding.evidence)", "  next: \(finding.advice)",
-        ]
-            + (fix(for: finding).map { ["  fix, as root on \($0.host):", "    \($0.command)"] } ?? [])
-            + (laterStart(for: finding).map { ["  afterwards, start it with:", "    \($0)"] } ?? [])
-    }
-
-    /// The command that starts a monitor once the operator has removed its obstacle. After failed starts, systemd refuses a plain start.
-    private func laterStart(for finding: QuorumFinding) -> String? {
-        guard [.cannotStart, .diskFull, .storeMoved, .addressLost].contains(finding.cause),
-            let monitor = finding.monitor.map({ rules.monitors[$0] }), cluster.isMember(monitor),
-            let local = monitor.local, !local.isRunning
-        else { return nil }
-        return host.deployment?.command(to: "start", local.name, fsid: cluster.fsid ?? "FSID")
-    }
-
-    /// The command that fixes a fault, if one does without knowledge that this host lacks.
-    private func fix(for finding: QuorumFinding) -> (host: String, command: String)? {
-        guard let monitor = finding.monitor.map({ rules.monitors[$0] }), let name = monitor.name,
-            let address = monitor.addresses.first, let deployment = host.deployment
-        else { return nil }
-        let path = host.dataDirectory(of: name)
-        func service(_ verb: String) -> String {
-            deployment.command(to: verb, name, fsid: cluster.fsid ?? "FSID")
+        let label =
+            index > 0
+            ? "Also" : finding.cause.isSymptom ? "No cause found for this fault" : "Most likely cause"
+        var lines = ["\(label): \(headline(finding))", "  evidence: \(finding.evidence)"]
+        lines += finding.details.map { "    \($0)" }
+        lines.append("  next: \(remedies.advice(for: finding))")
+        if let fix = remedies.fix(for: finding) {
+            lines += ["  fix, as root on \(fix.host):", "    \(fix.command)"]
         }
-        let command: String? =
-            switch finding.cause {
-            case .notRunning where monitor.local != nil || !monitor.isAtThisHost: service("start")
-            case .unresponsive where monitor.isConnected && !cluster.isInQuorum(monitor): service("restart")
-            case .clockSkew: "chronyc makestep && { \(service("restart")); }"
-            case .wrongOwner:
-                NewDataDirectory.owner(for: path).map {
-                    "chown -R \($0.user):\($0.group) \(Escape.shellWord(path))/; \(service("start"))"
-                }
-            case .wrongKey, .storeCorrupt:
-                isSpare(monitor) ? deployment.replaceCommand(name, path: path) : nil
-            default: nil
-            }
-        return command.map { (address.socket.hostDescription, $0) }
-    }
-
-    /// Whether a store is proven to be dispensable: it is on this host, its monmap is this cluster's and no newer, and an
-    /// authenticated quorum of other monitors runs without it.
-    private func isSpare(_ monitor: ObservedMonitor) -> Bool {
-        guard let own = monitor.local?.monMap, let quorum = cluster.quorum, own.fsid == quorum.monmap.fsid,
-            own.epoch < quorum.monmap.epoch || own.mons == quorum.monmap.mons
-        else { return false }
-        return !cluster.isInQuorum(monitor) && monitor.report.status?.isInQuorum != true
-            && quorum.members.count > 1
-            && rules.monitors.contains { cluster.isInQuorum($0) && $0.report.isAuthenticated }
+        if let start = remedies.laterStart(for: finding) {
+            lines += ["  afterwards, start it with:", "    \(start)"]
+        }
+        return lines
     }
 
     private var unexamined: [String] {
@@ -160,16 +148,26 @@ package struct MonitorDiagnosis: Sendable {
             let names = rules.monitors.filter { !cluster.isFormer($0) && isMissing($0) }.map(\.title)
             return names.isEmpty ? [] : ["\(what) of \(names.joined(separator: ", "))\(advice)"]
         }
-        return host.unexamined + (untestedClient.map { ["a login as \(host.client.name): \($0)"] } ?? [])
-            + part("the files and outgoing connections", "; run 'monctl doctor' there") { $0.local == nil }
-            + part("the mon. key", rules.hasClusterKey ? "" : "; that needs the cluster's mon. key") {
-                $0.acceptsKey == nil
-            }
-            + part("the clock", "") { $0.report.clockOffset == nil }
-            + part("the release", "") { $0.report.release == nil }
-            + part("the disk's speed", "") { $0.report.syncTime(since: $0.earlier) == nil } + [
-                "the logs of running monitors, and connections to this host"
-            ]
+        var parts = host.unexamined + rules.monitors.flatMap { $0.local?.unexamined ?? [] }
+        if let reason = rules.login.untestedReason {
+            parts.append("a login as \(host.client.name): \(reason)")
+        }
+        if rules.health == nil {
+            parts.append("the health checks and the cluster log, which no quorum has sent")
+        }
+        parts += part("the files, logs and outgoing connections", "; run 'monctl doctor' there") {
+            $0.local == nil
+        }
+        parts += part("the address", ", which only other hosts may be able to reach") {
+            $0.local != nil && cluster.isInQuorum($0) && !$0.isConnected
+        }
+        parts += part("the mon. key", rules.hasClusterKey ? "" : "; that needs the cluster's mon. key") {
+            $0.acceptsKey == nil
+        }
+        parts += part("the clock", "") { $0.report.clockOffset == nil }
+        parts += part("the release", "") { $0.report.release == nil }
+        parts += part("the disk's speed", "") { $0.report.syncTime(since: $0.earlier) == nil }
+        return parts + ["the stores of running monitors, and connections to this host"]
     }
 }
 
@@ -196,10 +194,26 @@ extension MonitorDiagnosis: CephDumpable {
         formatter.array("findings") { list in
             for finding in findings { list.object("finding") { dump(finding, to: &$0) } }
         }
-        formatter.string(
-            "client", rules.login == .accepted ? "works" : untestedClient == nil ? "fails" : "not_tested")
+        formatter.array("recently_logged") { list in
+            for (source, lines) in complaints {
+                list.object("log") {
+                    $0.string("source", source)
+                    $0.strings("lines", each: "line", lines)
+                }
+            }
+        }
+        formatter.string("client", clientState)
         formatter.strings("notes", each: "note", notes)
         formatter.strings("not_examined", each: "part", unexamined)
+    }
+
+    private var clientState: String {
+        switch rules.login {
+        case .accepted: "works"
+        case .imitated: "monctl_works"
+        case .untested: "not_tested"
+        default: "fails"
+        }
     }
 
     private func dump(_ finding: QuorumFinding, to formatter: inout CephFormatter) {
@@ -211,9 +225,10 @@ extension MonitorDiagnosis: CephDumpable {
         }
         formatter.string("summary", headline(finding))
         formatter.string("evidence", finding.evidence)
-        formatter.string("advice", finding.advice)
-        if let start = laterStart(for: finding) { formatter.string("start", start) }
-        guard let (host, command) = fix(for: finding) else { return formatter.null("fix") }
+        formatter.strings("details", each: "detail", finding.details)
+        formatter.string("advice", remedies.advice(for: finding))
+        if let start = remedies.laterStart(for: finding) { formatter.string("start", start) }
+        guard let (host, command) = remedies.fix(for: finding) else { return formatter.null("fix") }
         formatter.object("fix") {
             $0.string("host", host)
             $0.string("command", command)

@@ -1,6 +1,5 @@
 import CephCluster
 import CephEncoding
-import StoreAnalysis
 
 /// A monitor's `mon_status`.
 struct MonitorStatus: Decodable, Sendable {
@@ -44,7 +43,7 @@ struct MemberList: Decodable, Sendable {
         guard let own = modified, let theirs = other.modified, other.epoch > 0, epoch > other.epoch else {
             return false
         }
-        return !StoreLineage.isLater(monMap: (UInt64(epoch), own), than: (UInt64(other.epoch), theirs))
+        return own < theirs
     }
 
     var text: String { "e\(epoch) with " + mons.map(\.text).joined(separator: ", ") }

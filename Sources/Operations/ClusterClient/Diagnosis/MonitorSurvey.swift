@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import Consensus
 import FoundationEssentials
 
 /// All that is known of one monitor.
@@ -25,6 +26,21 @@ struct ObservedMonitor: Sendable {
     /// Whether the monitor has seen no election between the two looks.
     var isInSameElectionEpoch: Bool { earlier.status?.electionEpoch == report.status?.electionEpoch }
 
+    /// The state that the monitor reports; nil if it is unknown, or if another monitor has replied.
+    var state: MemberState? {
+        report.status.flatMap { name ?? $0.name == $0.name ? MemberState(rawValue: $0.state) : nil }
+    }
+
+    /// Whether a local process has a socket for one of the monitor's addresses. A blank IPv6 socket may serve IPv4 too.
+    var listensAtOwnAddress: Bool {
+        (local?.sockets ?? []).contains { own in
+            addresses.map(\.socket).contains { wanted in
+                let isServed = own.family == wanted.family || own.family != SocketAddress.ipv4
+                return own == wanted || own.isBlank && isServed && own.port == wanted.port
+            }
+        }
+    }
+
     /// The first port with such a result.
     func port(where matches: (PortProbe.Result) -> Bool) -> SocketAddress? {
         zip(addresses, ports).first { matches($1) }?.0.socket
@@ -46,6 +62,7 @@ struct MonitorSurvey: Sendable {
     private let host: HostFacts
     private let query: MonitorQuery
     private(set) var monitors: [ObservedMonitor] = []
+    private(set) var health: QuorumReport?
 
     /// - Parameter isThorough: whether to look twice, four seconds apart, which shows rates and lasting states.
     init(_ host: HostFacts, isThorough: Bool) async {
@@ -64,7 +81,11 @@ struct MonitorSurvey: Sendable {
         }
         for local in host.monitors where local.addresses.isEmpty { add(local) }
         await pause.value
-        if isThorough { await observeAll(credentials) }
+        guard isThorough else { return }
+        let quorum = ClusterView(monitors, host).quorum
+        async let report = QuorumReport.ask(quorum?.members ?? [], from: host)
+        await observeAll(credentials)
+        health = await report
     }
 
     /// The authenticated monmaps of this cluster, and the local ones that are newer. The newest is last.

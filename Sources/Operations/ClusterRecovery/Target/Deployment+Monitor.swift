@@ -45,12 +45,18 @@ extension Deployment {
     }
 
     /// Returns the command that gives a monitor an empty store. The other monitors must have a quorum.
-    package func replaceCommand(_ name: String, path: String) -> String? {
+    /// - Parameter isDiskFull: whether the old store must leave its file system, to make space for the new one.
+    package func replaceCommand(_ name: String, path: String, isDiskFull: Bool) -> String? {
         let (id, data) = (Escape.shellWord(name), Escape.shellWord(path))
+        let parent = FileSystem.parent(of: path)
+        let devices = Set([parent, path].compactMap { try? FileStatus(of: $0).identity.device })
+        let keeper =
+            isDiskFull && devices.count < 2
+            ? #""${OTHER_DISK:?set it to a directory on another file system}""# : Escape.shellWord(parent)
         return switch self {
         case .systemd:
             [
-                "old=$(mktemp -d \(Escape.shellWord(FileSystem.parent(of: path)))/replaced.XXXX)",
+                "old=$(mktemp -d \(keeper)/replaced.XXXX)",
                 "systemctl stop ceph-mon@\(id)", #"ceph mon getmap -o "$old/map""#,
                 #"ceph auth get mon. -o "$old/key""#,
                 #"mv \#(data)/* "$old""#,
