@@ -356,9 +356,10 @@ let package = Package(
         .testTarget(
             name: "ClusterRecoveryTests",
             dependencies: [
-                "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages", "CephPlacement",
-                "ClusterRecovery", "Consensus", "Monitor", "MonitorHarness", "MonitorServices",
-                "MonitorStore", "SeededRandom", "StoreAnalysis", "TestClusters", "TestSupport",
+                "CLevelDB", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
+                "CephPlacement", "ClusterRecovery", "Consensus", "Monitor", "MonitorHarness",
+                "MonitorServices", "MonitorStore", "SeededRandom", "StoreAnalysis", "TestClusters",
+                "TestSupport",
             ],
             path: "Tests/Unit/ClusterRecoveryTests"),
         .testTarget(

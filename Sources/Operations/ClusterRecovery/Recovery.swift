@@ -17,6 +17,8 @@ package final class Recovery {
         package var dataDirectory: String?
         /// The new monitors, as `NAME` or `NAME=ADDRESS`. Empty means the data directory's monitor alone.
         package var members: [String] = []
+        /// Sources on the side that the operator has chosen, if there are several clusters or histories.
+        package var side: [String] = []
         /// Nil detects the deployment from the path of the data directory.
         package var deployment: Deployment?
         /// The shell command that runs a command on another host.
@@ -48,56 +50,58 @@ package final class Recovery {
     package let target: RecoveryTarget
     private let settings: Settings
     private let context: RecoveryContext
-    private let scratch: ScratchDirectory
+    private let opener: SourceOpener
     private var found: HostSearch
+    /// The paths that the operator has named.
+    private var given: [String] = []
     private var remote: RemoteHosts
-    private var searchedHosts: [String] = []
+    package private(set) var searchedHosts: [String] = []
 
     /// Searches this host and chooses the monitor to recover.
     package init(_ settings: Settings, context: RecoveryContext) throws {
         (self.settings, self.context) = (settings, context)
         var found = HostSearch(root: settings.root)
-        target = RecoveryTarget(
-            path: try settings.dataDirectory ?? Self.newestMonitor(of: found.monitors, context))
+        let directories = settings.dataDirectory.map { [$0] } ?? found.monitors
+        guard Set(directories.compactMap(HostSearch.cluster)).count < 2 else {
+            throw UnchosenCluster(dataDirectories: directories)
+        }
+        let scratch = ScratchDirectory(beside: directories.first ?? settings.root)
+        opener = SourceOpener(context, scratch: scratch)
+        target = RecoveryTarget(path: try Self.newestMonitor(of: directories, opener))
         found.keepCluster(of: target.path)
         self.found = found
-        scratch = ScratchDirectory("\(target.path).recover")
         remote = RemoteHosts(scratch, report: context.report)
     }
 
+    /// The data directories of this host's monitors.
+    package var localMonitors: [String] { found.monitors }
+
     private var deployment: Deployment { settings.deployment ?? Deployment(dataDirectory: target.path) }
 
-    /// Returns the data directory with the newest store.
-    private static func newestMonitor(of directories: [String], _ context: RecoveryContext) throws -> String {
+    /// Returns the data directory with the most commits. If the stores have several histories, the plan stops anyway.
+    private static func newestMonitor(of directories: [String], _ opener: SourceOpener) throws -> String {
         if directories.count == 1 { return directories[0] }
-        let scratch = ScratchDirectory.temporary()
-        defer { withExtendedLifetime(scratch) {} }
-        let sources = directories.compactMap { path -> StoreSource? in
-            do {
-                return try context.openSource(at: path, scratch: scratch.newPath())
-            } catch {
-                context.report("cannot read \(path), so its store was not compared with the others: \(error)")
-                return nil
-            }
+        // The plan reports the stores that cannot be read.
+        let stores = directories.compactMap { path in
+            (try? opener.source(at: path)).map { (path, StoreProfile($0)) }
         }
         // Copies such as ceph-a.old are skipped, because their names match no monitor in the monmap.
-        let newest = StoreRanking(sources, member: Deployment.member(ofDirectory:)).entries.first { entry in
-            entry.profile.monMap.map { Deployment.member(ofDirectory: entry.source.name, in: $0) != nil }
-                ?? false
-        }
+        let newest = stores.filter { path, profile in
+            profile.monMap.flatMap { Deployment.member(ofDirectory: path, in: $0) } != nil
+        }.max { $0.1.lastCommitted < $1.1.lastCommitted }
         guard let newest else {
             throw RecoveryError(
                 .usage,
                 "cannot choose the monitor to recover: no usable monitor data directory was found on this host; pass "
                     + "--into /var/lib/ceph/mon/ceph-NAME, and --members NAME=ADDRESS if the address is new")
         }
-        return newest.source.name
+        return newest.0
     }
 
     /// Adds the given files and hosts to the sources, and verifies that the local daemons are stopped.
     /// - Parameter paths: bundles from ``HostBundle``, backups, archives, keyrings and directories.
     package func collect(from paths: [String], hosts: [String]) throws {
-        found.dropUnreadableArchives(context)
+        given += paths
         for path in paths { found.add(try search(path)) }
         // A data directory outside the standard locations has not been found.
         if target.hasStore { found.add(HostSearch(given: target.path)) }
@@ -111,15 +115,13 @@ package final class Recovery {
         for directory in try remote.fetch(hosts, by: settings.ssh) {
             var more = HostSearch(root: directory)
             more.keepCluster(of: target.path)
-            more.dropUnreadableArchives(context)
             found.add(more)
         }
     }
 
     private func search(_ path: String) throws -> HostSearch {
         let isBundle = RemoteHosts.isTarFile(path)
-        var more = HostSearch(given: isBundle ? try remote.unpack(path, from: path) : path)
-        if isBundle { more.dropUnreadableArchives(context) }
+        let more = HostSearch(given: isBundle ? try remote.unpack(path, from: path) : path)
         guard more.isEmpty else { return more }
         throw RecoveryError(
             .noInput,
@@ -143,10 +145,9 @@ package final class Recovery {
     /// One intact store of a cluster with several monitors needs only a new monmap.
     private func offerShortPath() {
         // The plan reports a store that cannot be read.
-        guard let store = try? SnapshotStore(path: MonitorDirectory(path: target.path).database),
-            case let profile = StoreProfile(store), let map = profile.monMap, map.count > 1,
-            let name = Deployment.member(ofDirectory: target.path, in: map),
-            (try? StoreChecker.check(store))?.isComplete == true, !profile.hasUnfinishedSync
+        guard let source = try? opener.source(at: target.path), source.report?.isClean == true,
+            case let profile = StoreProfile(source), let map = profile.monMap, map.count > 1,
+            let name = Deployment.member(ofDirectory: target.path, in: map)
         else { return }
         if case .old = StoreAge(of: profile.osdMap, root: settings.root, report: { context.report($0) }) {
             return
@@ -158,11 +159,13 @@ package final class Recovery {
     }
 
     /// Reads all sources that were collected so far, and plans the new store.
+    /// - Throws: ``UnchosenSides`` if the operator must choose.
     package func makePlan() throws -> Plan {
+        let monitors = found.monitors + (found.monitors.contains(target.path) ? [] : [target.path])
+        let stores = found.stores + monitors.flatMap { RecoveryTarget(path: $0).earlierStores }
         let sources = try RecoverySources(
-            osdMaps: found.osds.map(\.path), old: found.stores, replaced: target.earlierStores,
-            keyrings: found.keyrings,
-            scratch: scratch, context: context, name: remote.displayName)
+            osdMaps: found.osds.map(\.path), old: stores, found: Set(stores).subtracting(given),
+            keyrings: found.keyrings, side: settings.side, opener: opener, name: remote.displayName)
         let contents = try RescuePlan(sources, members: settings.members, dataDirectory: target.path)
         let monitor = RecoveredMonitor(
             contents.rescue, in: target.path, of: deployment, startCommand: settings.startCommand,

@@ -17,19 +17,10 @@ package struct RecoveryContext {
         try Archive(path: $0, secret: nil).state(at: nil).store
     }
 
-    package init(report: @escaping (String) -> Void) { self.report = report }
+    /// May wrap a store while it is checked, to show the progress under the store's name.
+    package var watch: (any KeyValueReader, String) -> any KeyValueReader = { store, _ in store }
 
-    /// Opens a store, a backup or an archive. Of a corrupt store, it opens a copy of the readable data.
-    /// - Parameters:
-    ///   - name: the name to show in place of the path.
-    ///   - scratch: an unused path for that copy.
-    package func openSource(at path: String, named name: String? = nil, scratch: String) throws -> StoreSource
-    {
-        let name = name ?? path
-        if Archive.isArchive(path) { return try StoreSource(name: name, archivedState(path)) }
-        if BackupFile.isFile(path) { return try StoreSource(name: name, openBackup(path)) }
-        return try StoreSource.open(name: name, MonitorDirectory(path: path), scratch: scratch)
-    }
+    package init(report: @escaping (String) -> Void) { self.report = report }
 
     /// Opens a backup, and reports any part of it that cannot be read.
     package func openBackup(_ path: String) throws -> BackupStore {

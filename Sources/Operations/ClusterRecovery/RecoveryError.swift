@@ -21,3 +21,8 @@ package struct RecoveryError: Error, CustomStringConvertible {
 
     init(_ kind: Kind, _ description: String) { (self.kind, self.description) = (kind, description) }
 }
+
+/// This host has monitors of several cephadm clusters, and only the operator can choose among them.
+package struct UnchosenCluster: Error {
+    package let dataDirectories: [String]
+}

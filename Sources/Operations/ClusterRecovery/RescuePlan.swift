@@ -17,8 +17,7 @@ package struct RescuePlan {
     ///   - dataDirectory: names the only monitor if `members` is empty.
     package init(_ sources: RecoverySources, members: [String], dataDirectory: String) throws {
         var inputs = sources.inputs
-        inputs.members =
-            members.isEmpty ? [(Deployment.member(ofDirectory: dataDirectory), nil)] : Self.parse(members)
+        inputs.members = Self.parse(members, dataDirectory: dataDirectory)
         inputs.now = Self.now
         var rescue = try Rescue(inputs)
         hasNewAdminKey = rescue.ensureAdministrator(Self.newKey(rescue.kindOfNewKeys))
@@ -29,8 +28,12 @@ package struct RescuePlan {
         (self.sources, self.rescue) = (sources, rescue)
     }
 
-    private static func parse(_ members: [String]) -> [(name: String, address: String?)] {
-        members.flatMap { $0.hasPrefix("[") ? [$0] : splitAtCommas($0) }.map { word in
+    /// Returns the new monitors, with the addresses that the operator has given.
+    package static func parse(_ members: [String], dataDirectory: String) -> [(
+        name: String, address: String?
+    )] {
+        guard !members.isEmpty else { return [(Deployment.member(ofDirectory: dataDirectory), nil)] }
+        return members.flatMap { $0.hasPrefix("[") ? [$0] : splitAtCommas($0) }.map { word in
             let parts = word.split(separator: "=", maxSplits: 1).map(String.init)
             return (parts.first ?? "", parts.count > 1 ? parts[1] : nil)
         }

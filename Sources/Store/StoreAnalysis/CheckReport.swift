@@ -58,6 +58,12 @@ package struct CheckReport: Sendable {
         return faults.filter { $0.severity == .error || gaps.contains($0.location) || $0 == sync }
     }
 
+    /// A defect that a loss of keys can cause, and that does not show which keys are lost.
+    var signOfLostKeys: Finding? {
+        let others = MonitorDirectory.smallFiles + [RepairDoubts.key.description, pendingSync?.location]
+        return defects.first { $0.fix != .salvage && !others.contains($0.location) }
+    }
+
     /// Whether the store has no ``defects``. Other warnings, such as wasted space, leave it usable.
     package var isComplete: Bool { defects.isEmpty && dropped == 0 }
 

@@ -88,6 +88,11 @@ package enum Remedy: Hashable, Sendable {
     /// Lets the OSD map history begin at this epoch, and unpins the full maps before it.
     case restartOSDMaps(UInt64)
 
+    /// The key whose correct value is in the Paxos log.
+    var replayedKey: StoreKey? {
+        if case .replay(let key, _) = self { key } else { nil }
+    }
+
     /// The order of repairs, lowest first. The store is checked again after each stage, because a repair can
     /// change the other findings.
     var stage: Int {

@@ -103,7 +103,7 @@ struct DisasterTests {
         let new = "\(directory.path)/ceph-a"
         let result = try tool(new, "rescue", "--osd-maps", maps, "--old", store)
         #expect(result.status == 0, "\(result.errorText)")
-        #expect(result.text.contains("is corrupt"), "\(result.text)")
+        #expect(result.text.contains("check finds 1 error in \(store)"), "\(result.text)")
         let monitor = try CephMonitor(dataDirectory: new)
         for (question, answer) in zip(questions, before) {
             #expect(answer.status == 0)

@@ -47,8 +47,6 @@ import Testing
                 return ("work/mon convert --to rocksdb --into work/new", "new")
             }
             if command == .repair {
-                // Otherwise the repair would restore the newest map from the Paxos log.
-                try Tool.run(staged.old, "rm-prefix", "paxos", "--no-undo")
                 try "".write(toFile: "\(staged.old)/external_log_to", atomically: true, encoding: .utf8)
                 return ("work/mon repair", "none")
             }

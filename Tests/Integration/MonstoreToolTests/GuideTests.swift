@@ -49,7 +49,7 @@ import Testing
     }
 
     /// The small store as `monctl backup` writes it: one file, without the monitor's private keys and values.
-    private func backup(in directory: TemporaryDirectory) throws -> String {
+    func backup(in directory: TemporaryDirectory) throws -> String {
         let path = "\(directory.path)/my backup"
         var copy = StoreTransaction()
         try SnapshotStore(path: Self.database).forEach { prefix, key, value in

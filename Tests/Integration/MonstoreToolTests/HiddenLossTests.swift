@@ -37,6 +37,12 @@ import Testing
         #expect(try Tool.run(store, "check").text.contains("WARNING monitor/repair_gaps"))
     }
 
+    @Test func `A repaired copy does not hide a deleted log`() throws {
+        let store = try copy("small-reef", withoutLog: true)
+        try Data().write(to: URL(filePath: "\(store)/external_log_to"))
+        #expect(try Tool.run(store, "repair").text.contains("WARNING monitor/repair_gaps"))
+    }
+
     @Test func `destructive-repair records the keys that it drops`() throws {
         let store = try copy("small")
         let marker = "\(directory.path)/marker"

@@ -119,17 +119,16 @@ import Testing
         return survivor
     }
 
-    @Test func `compare prefers no retired monitor, and shows what each history has`() throws {
+    @Test func `compare prefers neither side of a split, and shows what each history has`() throws {
         let text = try Tool.run(old, "compare", try makeSurvivor()).text
         #expect(!text.contains("start from"), "\(text)")
         #expect(text.contains("only in \(old): config-key stray\n"), "\(text)")
-        #expect(text.contains("has retired the monitor of \(old)"), "\(text)")
     }
 
     @Test func `a rescue refuses to mix a survivor with a retired monitor that went on committing`() throws {
         let result = try Tool.run("\(directory.path)/mon.b", "rescue", "--old", old, try makeSurvivor())
         #expect(result.status != 0)
-        #expect(result.errorText.contains("only in \(old): config-key stray"), "\(result.errorText)")
+        #expect(result.text.contains("another side lacks: config-key stray"), "\(result.text)")
     }
 
     @Test func `two monmaps of one epoch show a split that the trimmed logs no longer show`() throws {
@@ -140,12 +139,18 @@ import Testing
         #expect(try Tool.run("\(directory.path)/mon.b", "rescue", "--old", old, survivor).status != 0)
     }
 
-    @Test func `a store that turns up after a recovery can join a second one`() throws {
+    @Test func `the operator chooses between a recovered store and one that turns up afterwards`() throws {
         let first = "\(directory.path)/mon.b"
         try #require(try Tool.run(first, "rescue", "--old", old, "--members", "b=127.0.0.2").status == 0)
-        try Tool.run(old, "set", "paxos", "last_committed", "ver", "5000000", "--no-undo")
-        let result = try Tool.run(new, "rescue", "--old", old, first, "--members", "b", "--dry-run")
-        #expect(result.status == 0, "\(result.errorText)")
+        let stopped = try Tool.run(new, "rescue", "--old", old, first, "--yes")
+        #expect(stopped.status == 1)
+        let commands = stopped.text.matches(of: /to recover from it: (.*)/).map { String($0.1) }
+        #expect(commands.count == 2)
+        // The recovered store does not know the address of mon.a, so its command must name it.
+        for command in commands {
+            #expect(try Program.run("sh", ["-c", command]).status == 0, "\(command)")
+            try FileManager.default.removeItem(atPath: new)
+        }
     }
 
     @Test func `an equal last commit does not hide an earlier difference`() throws {

@@ -27,7 +27,7 @@ import Testing
                 order[1])
             #expect(result.status == 0, "\(result.errorText)")
             #expect(try epoch(new) == "20", "\(result.text)")
-            #expect(result.text.hasPrefix("WARNING: the maps of osd.") || !result.text.contains("WARNING"))
+            #expect(!result.text.contains(/WARNING: the maps of osd\.[01]/))
         }
     }
 
@@ -47,6 +47,20 @@ import Testing
             "\(directory.path)/host-b", "\(directory.path)/host-c")
         #expect(plan.status == 0, "\(plan.errorText)")
         #expect(plan.text.contains("epochs 1 to 20"), "\(plan.text)")
+    }
+
+    @Test func `OSDs of another cluster are a side of their own`() throws {
+        let osds = [try makeOSD(0, epoch: 20), try makeOSD(1, epoch: 20)]
+        try FileManager.default.removeItem(atPath: "\(osds[1])/maps")
+        let maps = try directory.copy(of: "\(Fixtures.directory)/stores/small-reef", as: "osd/ceph-1/maps")
+        try Tool.run(maps, "get", "osdmap", "--out", "\(osds[1])/newest")
+        let words = ["\(directory.path)/ceph-a", "rescue", "--dry-run", "--old", old, "--osd-maps"] + osds
+        let stopped = try staged.run(words)
+        #expect(stopped.status == 1)
+        #expect(stopped.text.contains("--side=osd.1@9e46f91c"), "\(stopped.text)\(stopped.errorText)")
+        let chosen = try staged.run(words + ["--side", old])
+        #expect(
+            chosen.text.contains("leaving out local OSDs of 9e46f91c"), "\(chosen.text)\(chosen.errorText)")
     }
 
     @Test func `A dead OSD is reported, and the maps of the other OSDs are still used`() throws {
@@ -150,7 +164,7 @@ import Testing
         // Only this store knows about b and c, so they cannot have committed anything.
         #expect(try Tool.run(old, "monmap", "--only", "a", "--dry-run").text.hasPrefix("mon.a"))
         // After this change, b and c could have committed.
-        try Tool.run(old, "set", "config", "last_committed", "ver", "1", "--no-undo")
+        try Tool.run(old, "set", "mon_config_key", "later", "ver", "1", "--no-undo")
         // No local OSD shows that the store is outdated, so a script may continue.
         let alone = try Tool.run(old, "monmap", "--only", "a")
         #expect(alone.status == 0, "\(alone.errorText)")

@@ -41,7 +41,7 @@ struct StagedOSDs {
         try "\(epoch)\n".write(toFile: "\(path)/epoch", atomically: true, encoding: .utf8)
         let maps = "\(path)/maps"
         #expect(try Tool.run(maps, "get", "osdmap", "--out", "\(path)/newest").status == 0)
-        for prefix in ["paxos", "monmap", "mkfs", "auth"] {
+        for prefix in ["monmap", "mkfs", "auth"] {
             try Tool.run(maps, "rm-prefix", prefix, "--no-undo")
         }
         return path
@@ -51,6 +51,8 @@ struct StagedOSDs {
         for later in (epoch + 1)..<21 where epoch < 20 {
             for key in ["\(later)", "full_\(later)"] { try Tool.run(store, "rm", "osdmap", key, "--no-undo") }
         }
+        // A recovery would restore the later maps from the Paxos log.
+        try Tool.run(store, "rm-prefix", "paxos", "--no-undo")
         for key in ["last_committed", "full_latest"] {
             try Tool.run(store, "set", "osdmap", key, "ver", "\(epoch)", "--no-undo")
         }

@@ -23,6 +23,7 @@ struct Leftover {
     var runs: Set<Int> = []
     /// Changes with each recovery and each edit of the monmap.
     var history = 0
+    var cluster = CephUUID.zero
 
     func copy() -> Leftover {
         var copy = self
@@ -48,15 +49,23 @@ struct ClusterLife {
     private var counter = 0
     private var recoveries = 0
 
+    /// Each seed draws another cluster.
     init(seed: UInt64) throws {
         random = SeededRandom(seed: seed)
-        let (monitor, environment) = try SteppedEnvironment.newCluster(
-            options: Self.options, release: .pacific)
+        var map = MonMap()
+        map.fsid = CephUUID(high: random.next(), low: seed)
+        map.minMonRelease = .pacific
+        _ = map.add(
+            MonInfo(name: "a", publicAddresses: try #require(EntityAddressVector("[v2:127.0.0.1:3300/0]"))))
+        let keyring = "[mon.]\nkey = AQA2gwFrhBYdBRAA7zbzgBrGJdMSMhBgMuGtyA==\ncaps mon = \"allow *\"\n"
+        let environment = SteppedEnvironment()
+        try environment.memory.apply(MonitorMkfs(monmap: map, keyring: .init(string: keyring)).transaction)
+        let monitor = try SteppedEnvironment.start(environment, options: Self.options)
         // No real cluster is without config-keys.
         try monitor.run("config-key set", ["key": "permanent", "val": "1"])
         monitor.shutDown()
         now = environment.now
-        live = Leftover(store: environment.memory)
+        live = Leftover(store: environment.memory, cluster: map.fsid)
         try run()
         for _ in 0..<Int.random(in: 1...5, using: &random) {
             try keepCopy()

@@ -176,15 +176,6 @@ import Testing
         #expect(try lastCommitted(in: disk) > 59)
     }
 
-    @Test func `A store that cannot be compared is reported`() throws {
-        try addStore("ceph/mon/ceph-a")
-        let other = try addStore("ceph/mon/ceph-b")
-        try FileManager.default.removeItem(atPath: "\(other)/store.db")
-        var messages: [String] = []
-        _ = try Recovery(settings, context: RecoveryContext { messages.append($0) })
-        #expect(messages.count == 1 && messages[0].hasPrefix("cannot read \(other)"))
-    }
-
     @Test(arguments: [
         (["a"], false), (["e"], false), (["a", "c"], false), (["a", "b", "e"], false),
         (["a", "c", "e"], true),

@@ -52,7 +52,7 @@ import Testing
             try StoreSource(name: "older", older, gaps: isUnusable ? [gap] : []),
             try StoreSource(name: "newer", newer, gaps: isUnusable ? [] : [gap]),
         ]
-        try inputs.chooseHistory()
+        try inputs.chooseSide()
         #expect(
             try Rescue(inputs).services.first { $0.kind.service == StorePrefix.keyValues }?.source == "newer")
     }
@@ -74,8 +74,38 @@ import Testing
         inputs.members = [("a", nil)]
         inputs.old = [try StoreSource(name: "intact", intact), try StoreSource(name: "syncing", syncing)]
         if isFirst { inputs.old.reverse() }
-        try inputs.chooseHistory()
+        try inputs.chooseSide()
         #expect(try Rescue(inputs).diskKeys == ["u"])
+    }
+
+    @Test func `a lost config-key returns from an older store unless the Paxos log has its removal`() throws {
+        let older = try #require(try ClusterLife(seed: 1).leftovers.last).store
+        var change = StoreTransaction()
+        for key in ["lost", "removed"] { change.put(StorePrefix.configKeys, key, .init(string: "v")) }
+        try older.apply(change)
+        let newer = older.copy()
+        let version = try #require(try older.version(.lastCommitted(StorePrefix.paxos))) + 1
+        var commit = StoreTransaction()
+        commit.erase(StorePrefix.configKeys, "removed")
+        let value = commit.encoded()
+        commit.put(StorePrefix.paxos, version, value)
+        commit.put(.lastCommitted(StorePrefix.paxos), version: version)
+        commit.erase(StorePrefix.configKeys, "lost")
+        try newer.apply(commit)
+        let gap = StoreSource.Gap(
+            reason: "a lost block", after: StoreKey(StorePrefix.configKeys, "a"),
+            before: StoreKey(StorePrefix.configKeys, "z"))
+        var inputs = Rescue.Inputs()
+        inputs.members = [("a", nil)]
+        inputs.old = [
+            try StoreSource(name: "newer", newer, gaps: [gap]), try StoreSource(name: "older", older),
+        ]
+        var counter = StoreTransaction()
+        counter.put(.lastCommitted(StorePrefix.keyValues), version: 1_000_000)
+        try newer.apply(counter)
+        let rescue = try Rescue(inputs)
+        #expect(rescue.filledKeys == ["lost"])
+        #expect(rescue.losses.contains { $0.meaning.hasSuffix("possibly removed since: lost") })
     }
 
     /// A hole in a write-ahead log can hide any key.
@@ -87,11 +117,12 @@ import Testing
         var inputs = Rescue.Inputs()
         inputs.members = [("a", nil)]
         inputs.old = [
-            try StoreSource(name: "corrupt", store, gaps: [gap]), try StoreSource(name: "intact", store),
+            try StoreSource(name: "corrupt", store, gaps: [gap]),
+            try StoreSource(name: "intact", store, report: StoreChecker.check(store)),
         ]
         if isIntactFirst { inputs.old.reverse() }
-        #expect(StoreRanking(inputs.old) { $0 }.entries.first?.source.name == "intact")
-        try inputs.chooseHistory()
+        #expect(StoreRanking(inputs.old).entries.first?.source.name == "intact")
+        try inputs.chooseSide()
         #expect(try Set(Rescue(inputs).services.map(\.source)) == ["intact"])
     }
 }
@@ -121,7 +152,11 @@ private struct Given {
 
     init(_ truth: Leftover, named name: String) throws {
         self.truth = truth
-        source = try StoreSource(name: name, truth.store)
+        source = try Self.checked(truth.store, named: name)
+    }
+
+    private static func checked(_ store: MemoryStore, named name: String) throws -> StoreSource {
+        try .open(name: name, backup: store, start: { try Monitor.tryStart(on: $0) }, watching: { $0 })
     }
 
     mutating func loseSector(in directory: String, using random: inout some RandomNumberGenerator) throws {
@@ -143,7 +178,7 @@ private struct Given {
     /// A sync copies in key order. This one stops among the config-keys, whose loss no counter shows.
     mutating func interruptSync(using random: inout some RandomNumberGenerator) throws {
         let last = try #require(source.keys(of: StorePrefix.configKeys).randomElement(using: &random))
-        source = try StoreSource(name: source.name, truth.store.syncing(upTo: last))
+        source = try Self.checked(truth.store.syncing(upTo: last), named: source.name)
         isIntact = false
     }
 
@@ -161,13 +196,13 @@ private struct Given {
         var repairer = StoreRepairer(
             copy, start: { try Monitor.tryStart(on: $0) }, mayBeOld: salvaged.mayBeOld)
         let report = try repairer.run(apply: { try copy.apply($0) }, log: { _ in })
-        source = try StoreSource(name: source.name, copy)
+        source = try StoreSource(name: source.name, copy, report: report)
         return report.isClean
     }
 }
 
-private struct Verdicts {
-    let given: [Given]
+struct Verdicts {
+    fileprivate let given: [Given]
     let label: String
 
     /// Whether the stores are intact states of one history, so that the tools must decide.
@@ -187,15 +222,13 @@ private struct Verdicts {
     }
 
     private func checkCompare() throws {
-        let ranking = StoreRanking(given.map(\.source)) { $0 }
+        let ranking = StoreRanking(given.map(\.source))
         guard let best = given.first(where: { ranking.advice.hasPrefix("start from \($0.source.name):") })
         else {
             #expect(!isDecidable, "\(label): \(ranking.advice)")
             return
         }
-        if !best.source.isCorrupt {
-            #expect(Self.items(of: best.source) == best.truth.items, "\(label): \(ranking.advice)")
-        }
+        #expect(Self.items(of: best.source) == best.truth.items, "\(label): \(ranking.advice)")
         let shown = ranking.contrasts.map(\.other.source.name)
         for other in given where !other.truth.runs.isSubset(of: best.truth.runs) {
             // A corrupt store may have lost all that would show it to be newer.
@@ -211,7 +244,7 @@ private struct Verdicts {
         inputs.old = given.map(\.source)
         inputs.members = [("a", "10.1.1.1")]
         do {
-            try inputs.chooseHistory()
+            try inputs.chooseSide()
         } catch {
             #expect(!isDecidable, "\(label): \(error)")
             return

@@ -58,7 +58,7 @@ struct RestorableItemsTests {
         #expect(try commands("flag", "noout", in: lost) == ["ceph osd set noout"])
         #expect(
             try commands("pool", "cephfs.meta", in: lost) == [
-                "ceph osd pool create cephfs.meta 4 4 replicated replicated_rule",
+                "ceph osd pool create cephfs.meta 16 16 replicated replicated_rule",
                 "ceph osd pool set cephfs.meta size 3", "ceph osd pool set cephfs.meta min_size 2",
                 "ceph osd pool set cephfs.meta pg_autoscale_mode on",
                 "ceph osd pool set cephfs.meta recovery_priority 5",

@@ -62,6 +62,20 @@ struct RestoreCommandTests {
                 ])
     }
 
+    /// `fs new` gives a metadata pool such a minimum.
+    @Test(arguments: [false, true])
+    func `A pool gets the PGs that its pg_num_min requires before that option`(isRemoved: Bool) throws {
+        var before = map
+        let id = try #require(map.pool(named: "rbd"))
+        before.pools[id]?.options[try #require(PoolOptions.Key(name: "pg_num_min"))] = .int(512)
+        var now = map
+        if isRemoved { now.pools[id] = nil }
+        let lines = text(try #require(LostPools.find(before, now).first).script)
+        let count = try #require(
+            lines.range(of: isRemoved ? "pool create rbd 512 512" : "rbd pg_num 512"), "\(lines)")
+        #expect(lines[count.upperBound...].contains("rbd pg_num_min 512"))
+    }
+
     @Test func `Comment characters in entity names and caps are escaped`() throws {
         let name = try #require(AuthEntityName(#"client.a;b\c"#))
         let keyring = KeyRing([name: EntityAuth(key: CryptoKey(), capTexts: [("mon", "allow r; allow w")])])

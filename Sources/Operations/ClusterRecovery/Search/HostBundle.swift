@@ -57,20 +57,11 @@ package struct HostBundle {
     private static func collectMaps(of osds: [OSDDirectory], in directory: String, _ context: RecoveryContext)
         throws -> String?
     {
-        var hasMaps = false
-        for (cluster, osds) in Dictionary(grouping: osds, by: { $0.cluster ?? "maps" }) {
-            let store = "\(directory)/\(HostSearch.collectedMaps)/\(cluster)"
-            do {
-                let collected = try CollectedMaps(of: osds, in: store, report: context.report)
-                for warning in collected.warnings { context.report(warning) }
-                hasMaps = true
-            } catch let error as RecoveryError {
-                // The monitor stores are still useful, and the recovery plan lists the OSDs whose maps are missing.
-                context.report(error.description)
-                try FileSystem.removeTree(store)
-            }
-        }
-        return hasMaps ? directory : nil
+        let collected = try CollectedMaps(
+            of: osds, in: "\(directory)/\(HostSearch.collectedMaps)", report: context.report)
+        // The monitor stores are still useful, and the recovery plan lists the OSDs whose maps are missing.
+        for failure in collected.failures { context.report(failure.description) }
+        return collected.stores.isEmpty ? nil : directory
     }
 
     private var tarCommand: [String] {

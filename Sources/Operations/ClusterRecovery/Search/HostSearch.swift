@@ -49,20 +49,6 @@ struct HostSearch {
         "var/lib/containers/storage/volumes/ceph-archive/_data",
     ]
 
-    /// Drops archives that are empty, corrupt or encrypted with a missing key, so that they do not block the recovery.
-    mutating func dropUnreadableArchives(_ context: RecoveryContext) {
-        stores.removeAll { path in
-            guard Archive.isArchive(path) else { return false }
-            do {
-                _ = try context.openArchive(path).state(at: nil)
-                return false
-            } catch {
-                context.report("skipping the archive \(path): \(error)")
-                return true
-            }
-        }
-    }
-
     /// Classifies a path that the operator gave. A path that is not itself a source is searched.
     init(given path: String) {
         if path.hasSuffix("keyring"), BackupFile.isFile(path) {
@@ -103,16 +89,19 @@ struct HostSearch {
 
     /// Drops the sources whose cephadm path has another fsid than the monitor's.
     mutating func keepCluster(of monitor: String) {
-        func cluster(_ path: String) -> Substring? {
-            path.split(separator: "/").last { word in
-                word.count == 36 && word.split(separator: "-").map(\.count) == [8, 4, 4, 4, 12]
-            }
-        }
-        guard let wanted = cluster(monitor) else { return }
-        func isOther(_ path: String) -> Bool { cluster(path).map { $0 != wanted } ?? false }
+        guard let wanted = Self.cluster(in: monitor) else { return }
+        func isOther(_ path: String) -> Bool { Self.cluster(in: path).map { $0 != wanted } ?? false }
+        monitors.removeAll(where: isOther)
         stores.removeAll(where: isOther)
         osds.removeAll { isOther($0.path) }
         keyrings.removeAll(where: isOther)
+    }
+
+    /// The fsid in a path of cephadm.
+    static func cluster(in path: String) -> Substring? {
+        path.split(separator: "/").last { word in
+            word.count == 36 && word.split(separator: "-").map(\.count) == [8, 4, 4, 4, 12]
+        }
     }
 
     /// Fails if any of the OSDs is running, because maps can be read only from a stopped OSD.

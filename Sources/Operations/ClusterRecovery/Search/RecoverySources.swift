@@ -16,55 +16,77 @@ package struct RecoverySources {
     /// The key of `mon.`, from an old data directory or a keyring.
     private(set) var monitorKey: CryptoKey?
     /// Holds the extracted maps and the salvaged copies that `inputs` reads from.
-    private let scratch: ScratchDirectory
+    private let opener: SourceOpener
+    /// For the name of each store, the data directories of the daemons that it comes from.
+    private var origins: [String: [String]] = [:]
 
     /// - Parameters:
     ///   - osdMaps: data directories of stopped OSDs, or stores with extracted maps.
     ///   - old: monitor stores, backups and archives.
-    ///   - replaced: the stores that earlier recoveries have replaced, oldest first.
+    ///   - found: the paths that the operator has not named. They are left out if they cannot be read.
+    ///   - side: sources on the side that the operator has chosen.
     ///   - name: returns the name to show for a path.
+    /// - Throws: ``UnchosenSides`` if the operator must choose.
     package init(
-        osdMaps: [String], old: [String], replaced: [String] = [], keyrings: [String],
-        scratch: ScratchDirectory,
-        context: RecoveryContext,
-        name: (String) -> String = { $0 }
+        osdMaps: [String], old: [String], found: Set<String> = [], keyrings: [String], side: [String],
+        opener: SourceOpener, name: (String) -> String = { $0 }
     ) throws {
-        self.scratch = scratch
-        func open(_ path: String, named name: String) throws -> StoreSource {
-            try context.openSource(at: path, named: name, scratch: scratch.newPath())
-        }
-        for path in keyrings { try readKeyrings(path) }
-        var replacedSources: [StoreSource] = []
-        for path in old + replaced {
-            defer { readKeyring("\(path)/keyring") }
-            if let record = (try? MonitorDirectory(path: path))?.unfinishedMove {
-                context.report(
-                    "warning: skipping \(name(path)), which may be the newest store: its move from "
-                        + "\(Escape.line(record.source ?? "another directory")) was interrupted. Unless that directory is lost, first run "
-                        + "'monstore-tool DATA_DIRECTORY compact' on its host")
+        self.opener = opener
+        for path in old {
+            guard let source = try open(path, named: name(path), isRequired: !found.contains(path)) else {
                 continue
             }
-            let source = try open(path, named: name(path))
             // A store of maps extracted from OSDs has no Paxos log, and only the OSDs' keys.
             if source.isCollected { try add(source, path) } else { inputs.old.append(source) }
-            if replaced.contains(path) { replacedSources.append(source) }
+            origins[source.name] = [path]
         }
         let osds = osdMaps.compactMap(OSDDirectory.init)
         for path in osdMaps where !osds.contains(where: { $0.path == path }) {
-            try add(open(path, named: name(path)), path)
+            try add(opener.source(at: path, named: name(path)), path)
         }
-        if !osds.isEmpty {
-            // All local OSDs add their maps to one store, which is opened after the last of them.
-            let collected = try CollectedMaps(of: osds, in: scratch.newPath(), report: context.report)
-            warnings += collected.warnings
-            try add(open(collected.store, named: "local OSDs"), collected.store)
+        if !osds.isEmpty { try extractMaps(of: osds) }
+        let foreign = try inputs.chooseSide(named: side)
+        warnings += foreign.map { "leaving out \($0.name), which belongs to another cluster" }
+        // A keyring does not name its cluster, so only its directory and its secrets show that.
+        let excluded = Set(foreign.flatMap { origins[$0.name] ?? [] })
+        for path in keyrings { try readKeyrings(path, outside: excluded) }
+        for path in old where !excluded.contains(path) { readKeyring("\(path)/keyring") }
+        for osd in osds where !excluded.contains(osd.path) { osd.keyrings.forEach { readKeyring($0) } }
+        inputs.dropKeys(of: foreign)
+    }
+
+    private mutating func open(_ path: String, named name: String, isRequired: Bool) throws -> StoreSource? {
+        if let record = (try? MonitorDirectory(path: path))?.unfinishedMove {
+            opener.context.report(
+                "warning: skipping \(name), which may be the newest store: its move from "
+                    + "\(Escape.line(record.source ?? "another directory")) was interrupted. Unless that directory is lost, first run "
+                    + "'monstore-tool DATA_DIRECTORY compact' on its host")
+            return nil
         }
-        for osd in osds { for keyring in osd.keyrings { readKeyring(keyring) } }
         do {
-            try inputs.chooseHistory(replaced: replacedSources)
-        } catch let rivals as RivalStores {
-            rivals.differences.forEach(context.report)
-            throw RecoveryError(.refused, rivals.description)
+            return try opener.source(at: path, named: name)
+        } catch let error as StoreError where isRequired {
+            throw StoreError(error.kind, "cannot read \(error); to recover without it, leave it out")
+        } catch  where !isRequired {
+            opener.context.report("cannot read \(error is StoreError ? "" : "\(name): ")\(error)")
+            warnings.append(
+                "WARNING: this plan leaves out \(name), which cannot be read and may have newer data")
+            return nil
+        }
+    }
+
+    /// Fails only if no OSD can be read.
+    private mutating func extractMaps(of osds: [OSDDirectory]) throws {
+        let collected = try CollectedMaps(
+            of: osds, in: opener.scratch.newPath(), report: opener.context.report)
+        if collected.stores.isEmpty, let failure = collected.failures.first { throw failure }
+        warnings += collected.failures.map(\.description)
+        for (store, osds) in collected.stores.sorted(by: { $0.key < $1.key }) {
+            let name =
+                "local OSDs"
+                + (collected.stores.count > 1 ? " of \(store.split(separator: "/").last ?? "")" : "")
+            try add(opener.source(at: store, named: name), store)
+            origins[name] = osds.map(\.path)
         }
     }
 
@@ -75,13 +97,11 @@ package struct RecoverySources {
 
     // MARK: Keyrings
 
-    private mutating func readKeyrings(_ path: String) throws {
+    private mutating func readKeyrings(_ path: String, outside excluded: Set<String>) throws {
         try translated { try FileSystem.requireReadAccess(to: path) }
-        if BackupFile.isFile(path) { return readKeyring(path) }
-        guard let names = try? FileSystem.paths(below: path) else {
-            return readKeyring(path)
-        }
-        for name in names.sorted() where name.hasSuffix("keyring") { readKeyring("\(path)/\(name)") }
+        let names = BackupFile.isFile(path) ? nil : try? FileSystem.paths(below: path)
+        let files = names?.sorted().filter { $0.hasSuffix("keyring") }.map { "\(path)/\($0)" } ?? [path]
+        for file in files where !excluded.contains(FileSystem.parent(of: file)) { readKeyring(file) }
     }
 
     private mutating func readKeyring(_ path: String) {

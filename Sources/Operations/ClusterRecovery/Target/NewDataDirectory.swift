@@ -26,25 +26,29 @@ package struct NewDataDirectory {
         }
         // An existing directory may be a mount point or a symbolic link, which a rename cannot replace.
         let exists = FileSystem.isDirectory(path)
-        let unfinished = exists ? "\(path)/recovery.unfinished" : "\(path).unfinished"
-        guard !FileSystem.exists(unfinished) else {
-            throw RecoveryError(
-                .usage,
-                "cannot create \(path): \(unfinished) exists, probably from an interrupted recovery; remove it"
-            )
-        }
-        do {
-            let directory = try MonitorDirectory.create(path: unfinished, engine: engine)
-            try writeDatabase(at: directory.database, engine: engine)
-            try writeFiles(to: unfinished)
-            try MonitorDirectory.sync(path: unfinished)
-            try adoptOwner(unfinished, for: path)
-            if exists { return try moveContents(of: unfinished, to: path) }
-            try translated { try FileSystem.rename(unfinished, to: path) }
-            try translated { try FileSystem.syncDirectory("\(path)/..") }
-        } catch {
-            try? FileSystem.removeTree(unfinished)
-            throw error
+        if !exists { try Self.makeParents(of: path) }
+        let scratch = ScratchDirectory(beside: exists ? "\(path)/store.db" : path)
+        defer { withExtendedLifetime(scratch) {} }
+        let unfinished = try scratch.newPath()
+        let directory = try MonitorDirectory.create(path: unfinished, engine: engine)
+        try writeDatabase(at: directory.database, engine: engine)
+        try writeFiles(to: unfinished)
+        try MonitorDirectory.sync(path: unfinished)
+        try adoptOwner(unfinished, for: path)
+        if exists { return try moveContents(of: unfinished, to: path) }
+        try translated { try FileSystem.rename(unfinished, to: path) }
+        try translated { try FileSystem.syncDirectory("\(path)/..") }
+    }
+
+    /// A newly installed host may lack the directories above. The monitor's user must be able to enter them.
+    private static func makeParents(of path: String) throws {
+        let parent = FileSystem.parent(of: path)
+        guard !FileSystem.exists(parent) else { return }
+        try makeParents(of: parent)
+        try translated {
+            try FileSystem.makeDirectory(parent, mode: 0o755)
+            try OpenFile(directory: parent).setMode(0o755)
+            try FileSystem.syncDirectory(FileSystem.parent(of: parent))
         }
     }
 
@@ -58,7 +62,6 @@ package struct NewDataDirectory {
         // The directory counts as a store once it has a database, so the other files must be durable first.
         try MonitorDirectory.sync(path: path)
         try move("store.db")
-        try FileSystem.removeTree(unfinished)
         try MonitorDirectory.sync(path: path)
     }
 

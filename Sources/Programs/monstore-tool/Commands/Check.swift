@@ -79,6 +79,12 @@ extension CheckReport {
         try output.line("\(extent) in \(CephNumber.fixed(seconds, precision: 1)) s: \(verdict)")
     }
 
+    /// The verdict and the most serious findings, for the output of other commands.
+    func brief(of name: String) -> [String] {
+        let first = (isComplete ? faults : defects).prefix(3)
+        return ["check finds \(verdict) in \(name):"] + first.map { "  \($0.summary)" }
+    }
+
     /// Throws the exit status for the findings, unless the store is clean.
     func throwExitStatus() throws {
         guard !isClean else { return }

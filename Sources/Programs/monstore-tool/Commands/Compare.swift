@@ -14,7 +14,8 @@ struct Compare: ParsableCommand {
         commandName: "compare", abstract: "Compares stores and recommends the best one to recover from.",
         usage: "monstore-tool STORE compare STORE …",
         discussion: """
-            Use it on the stores, copies and backups of a cluster whose monitors are stopped or lost. The \
+            Use it on the stores, copies and backups of a cluster whose monitors are stopped or lost. STATE \
+            is the verdict of 'check', and a store with an error, a recorded gap or a pending sync is never recommended. The \
             ACCEPTED column shows a Paxos version that the monitor accepted but did not commit. Other \
             monitors may have committed it, and a monitor that starts alone commits it.
             """)
@@ -23,21 +24,23 @@ struct Compare: ParsableCommand {
     @OptionGroup var format: FormatOption
 
     func run() throws {
-        let scratch = ScratchDirectory.temporary()
-        defer { withExtendedLifetime(scratch) {} }
+        let opener = SourceOpener(.standard, scratch: .temporary())
+        defer { withExtendedLifetime(opener) {} }
         var sources: [StoreSource] = []
         var failure: StoreError?
         for path in stores {
             do {
-                sources.append(try RecoveryContext.standard.openSource(at: path, scratch: scratch.newPath()))
+                sources.append(try opener.source(at: path))
             } catch let error as StoreError {
                 // One unreadable store must not prevent comparing the others.
+                Terminal.endProgress()
                 Terminal.note("skipped: \(error)")
                 failure = failure ?? error
             }
         }
+        Terminal.endProgress()
         if let failure, sources.isEmpty { throw failure }
-        let ranking = StoreRanking(sources, member: Deployment.member(ofDirectory:))
+        let ranking = StoreRanking(sources)
         var output = Output()
         if let style = format.style {
             try FormatOption.write(style, to: &output) { formatter in
@@ -59,17 +62,14 @@ struct Compare: ParsableCommand {
                     if let time = entry.profile.lastChange { item.stream("last_change", time) }
                     item.int("osdmap", entry.profile.osdMap?.epoch ?? 0)
                     item.int("monmap", entry.profile.monMap?.epoch ?? 0)
-                    if let version = entry.differsAt { item.int("differs_at", version) }
-                    if let (store, _) = entry.retiredBy { item.string("retired_by", store) }
+                    if let version = ranking.divergence(of: entry) { item.int("differs_at", version) }
                     if let first = ranking.contrasts.first(where: { $0.other.source === entry.source })?.first
                     {
                         let (own, best) = (StoreInventory(entry.source), StoreInventory(first.source))
                         item.strings("only_here", each: "item", own.items(notIn: best))
                         item.strings("only_in_first", each: "item", best.items(notIn: own))
                     }
-                    item.array("faults") { faults in
-                        for fault in entry.faults { faults.string("fault", fault) }
-                    }
+                    item.strings("faults", each: "fault", entry.source.report?.faults.map(\.summary) ?? [])
                 }
             }
         }
@@ -80,9 +80,8 @@ struct Compare: ParsableCommand {
         var rows = [["STORE", "COMMITTED", "ACCEPTED", "LAST CHANGE", "OSDMAP", "STATE"]]
         for entry in ranking.entries {
             let profile = entry.profile
-            var state = entry.faults
-            if let version = entry.differsAt { state.append("diverged at version \(version)") }
-            if state.isEmpty { state = ["intact"] }
+            var state = [entry.condition]
+            if let version = ranking.divergence(of: entry) { state.append("diverged at version \(version)") }
             rows.append([
                 entry.source.name, "\(profile.lastCommitted)", profile.uncommitted.map { "\($0)" } ?? "",
                 profile.lastChange?.toTheSecond ?? "?", profile.osdMap.map { "\($0.epoch)" } ?? "?",
@@ -91,6 +90,10 @@ struct Compare: ParsableCommand {
         }
         try output.table(rows, alignment: [.left, .right, .right, .left, .right, .left])
         try output.line("")
+        for source in ranking.entries.map(\.source) {
+            guard let report = source.report, !report.isClean else { continue }
+            for line in report.brief(of: source.name) { try output.line(line) }
+        }
         if ranking.clusters.count > 1 {
             try output.line("clusters: \(ranking.clusters.map(\.description).joined(separator: ", "))")
         }

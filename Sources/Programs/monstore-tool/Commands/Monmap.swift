@@ -24,6 +24,9 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
             created since. If an OSD on this host has a newer osdmap, the command requires confirmation \
             or --yes. If the local OSDs give no evidence either way, it asks only on a terminal.
 
+            An edit checks the store first. Errors and recorded gaps require confirmation or --yes, and a \
+            store with a pending sync is refused.
+
             The old database is kept next to the new one, and --undo restores it byte for byte.
             """)
 
@@ -43,7 +46,8 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
     var move: [String] = []
     @Flag(help: "restore the database from before the last change") var undo = false
     @Flag(help: "show the change without making it") var dryRun = false
-    @Flag(help: "continue even if this store is outdated and later changes are lost") var yes = false
+    @Flag(help: "continue even if this store is outdated or 'check' finds defects, and data is lost")
+    var yes = false
     @Option(
         name: .customLong("for"),
         help: ArgumentHelp(
@@ -67,23 +71,38 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
         let change = try makeChange()
         let stored = try StoredMonMap(in: SnapshotStore(path: directory.database))
         if change.isEmpty { return try show(stored) }
-        guard !stored.hasUnfinishedSync else {
-            throw ToolError.corrupt(
-                "cannot edit the monmap of \(store.path): its sync from another monitor did not "
-                    + "finish, so a monitor clears the store at startup; use another monitor's store")
-        }
         let new = try change.apply(to: stored.map)
+        let report = try reportCondition(directory)
         // The removed monitors may have committed versions that this store lacks.
         let former = try lastMembers(stored.map, directory)
         let isAlone = former.ranks.filter(new.contains).count < former.majority
         let age = try isAlone ? reportAge(directory) : .newest
         try describe(stored.map, new)
         guard !dryRun else { return Terminal.print("nothing changed (--dry-run)") }
+        guard
+            report.isComplete || yes
+                || Confirmation.ask("Use this store in spite of these findings?") == .given
+        else {
+            throw ToolError.corrupt(
+                "nothing changed: \(store.path) may lack data; use another monitor's store or `monstore-tool recover`, "
+                    + "or pass --yes to accept the findings")
+        }
         try age.requireConfirmation(unless: yes, asksIfUnknown: true)
         let kept = try write(new, over: stored, directory)
         Terminal.print("monmap updated; old database kept at \(kept)")
         Terminal.print("to undo: monstore-tool \(Escape.shellWord(store.path)) monmap --undo")
         try printSteps(stored.map, new, directory)
+    }
+
+    /// Checks the store, and prints the findings. A pending sync would discard the edit together with all data.
+    private func reportCondition(_ directory: MonitorDirectory) throws -> CheckReport {
+        let report = try CheckReport(of: directory)
+        Terminal.endProgress()
+        if !report.isClean { report.brief(of: store.path).forEach { Terminal.note($0) } }
+        guard let sync = report.pendingSync else { return report }
+        throw ToolError.corrupt(
+            "cannot edit the monmap of \(store.path): \(sync.sentence), and a monitor clears such a store at "
+                + "startup; use another monitor's store, or `monstore-tool recover`")
     }
 
     /// Returns the monmap with which the cluster last ran. Offline edits are skipped, because no quorum has

@@ -121,7 +121,7 @@ struct Repair: ParsableCommand, StoreWritingCommand {
                 try repair.apply(in: target)
             }
         }
-        try RepairDoubts.record(salvaged?.gaps ?? [], in: database)
+        try RepairDoubts.record(salvaged?.gaps ?? [], of: original, in: database)
         var repairer = StoreRepairer(
             database, files: StoreChecker.SmallFiles(copy), start: { try Monitor.tryStart(on: $0) },
             mayBeOld: { salvaged?.mayBeOld($0) ?? false })

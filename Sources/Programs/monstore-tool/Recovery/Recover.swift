@@ -20,6 +20,8 @@ struct Recover: ParsableCommand {
             It shows what will be recovered and what is lost, and asks for confirmation. It then replaces the store, keeps \
             the old one, starts the monitor, and waits until it replies.
 
+            If the sources belong to several clusters or histories, it stops, and prints the command for each side.
+
             For an encrypted archive, pass --archive-key FILE.
             """)
 
@@ -44,6 +46,7 @@ struct Recover: ParsableCommand {
         help: ArgumentHelp(
             "this host's root directory, if it was booted from another disk", valueName: "dir"))
     var root = "/"
+    @OptionGroup var choice: SideChoice
     @Flag(help: "only show the plan") var dryRun = false
     @Flag(help: "skip the confirmation") var yes = false
     @Flag(
@@ -68,6 +71,7 @@ struct Recover: ParsableCommand {
         settings.root = root
         settings.dataDirectory = into
         settings.members = members
+        settings.side = choice.side
         settings.deployment = deployment
         settings.ssh = ssh
         settings.startCommand = start
@@ -77,7 +81,7 @@ struct Recover: ParsableCommand {
     }
 
     func run() throws {
-        let recovery = try Recovery(settings, context: .standard)
+        let recovery = try makeRecovery()
         defer { withExtendedLifetime(recovery) {} }
         if undo {
             return Terminal.print("restored \(try recovery.target.undo()) to its state before the recovery")
@@ -97,8 +101,43 @@ struct Recover: ParsableCommand {
         showNextSteps(plan)
     }
 
+    private func makeRecovery() throws -> Recovery {
+        do {
+            return try Recovery(settings, context: .standard)
+        } catch let unchosen as UnchosenCluster {
+            for path in unchosen.dataDirectories {
+                Terminal.print(
+                    "to recover the cluster of \(path): \(SideChoice.command(adding: ["--into", path]))")
+            }
+            throw ToolError(
+                status: 1,
+                description:
+                    "nothing written: this host has monitors of several clusters; run the command of one")
+        }
+    }
+
+    private func makePlan(of recovery: Recovery) throws -> Recovery.Plan {
+        do {
+            return try recovery.makePlan()
+        } catch let unchosen as UnchosenSides {
+            let added = recovery.searchedHosts.filter { !hosts.contains($0) }
+            throw try choice.offer(unchosen.sides, members: members) { side in
+                let local = side.entries.first { entry in
+                    recovery.localMonitors.contains(entry.source.name)
+                        && entry.profile.monMap.flatMap {
+                            Deployment.member(ofDirectory: entry.source.name, in: $0)
+                        } != nil
+                }
+                let path = into ?? local?.source.name ?? recovery.target.path
+                return (
+                    path, (added.isEmpty ? [] : ["--hosts"] + added) + (into == nil ? ["--into", path] : [])
+                )
+            }
+        }
+    }
+
     private func showPlan(of recovery: Recovery) throws -> Recovery.Plan {
-        let plan = try recovery.makePlan()
+        let plan = try makePlan(of: recovery)
         let rescue = plan.contents.rescue
         var output = Output()
         try plan.contents.write(to: &output)

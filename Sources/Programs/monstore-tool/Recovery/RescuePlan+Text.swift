@@ -1,9 +1,11 @@
 import ClusterRecovery
 import StoreAnalysis
+import SystemSupport
 
 extension RescuePlan {
     /// Prints the warnings, the data that will be recovered, and the data that is lost.
     func write(to output: inout Output) throws {
+        Terminal.endProgress()
         try writeWarnings(to: &output)
         try output.line("found:")
         try output.table(rescue.findings.map { ["  \($0.part)", $0.extent, $0.source] })
@@ -33,10 +35,13 @@ extension RescuePlan {
                 "WARNING: osdmaps after \(newest) may be in corrupt parts of a store, and not all OSDs were read. "
                     + "Any pool created since will be DELETED")
         }
-        for source in sources.inputs.old + sources.inputs.maps where source.isCorrupt {
-            let count = source.gaps.count
-            try output.line("\(source.name) is corrupt: \(count) part\(count == 1 ? "" : "s") cannot be read")
-            for gap in source.gaps.prefix(5) { try output.line("  \(gap.location): \(gap.reason)") }
+        for source in sources.inputs.old + sources.inputs.maps where !source.isCollected {
+            guard let report = source.report, !report.isClean else { continue }
+            for line in report.brief(of: source.name) { try output.line(line) }
+            guard report.needsSalvage else { continue }
+            for gap in source.gaps.prefix(5) {
+                try output.line("  unreadable \(gap.location): \(gap.reason)")
+            }
         }
         for warning in sources.warnings { try output.line(warning) }
     }

@@ -46,6 +46,7 @@ struct RescueStore: ParsableCommand {
             "the new monitors, as NAME, or NAME=ADDRESS if no old store has the address (default: the monitor that NEW is named after)"
     )
     var members: [String] = []
+    @OptionGroup var choice: SideChoice
     @Flag(help: "only show what would be recovered and what is missing") var dryRun = false
     @Flag(help: "do not ask for confirmation if newer osdmaps may exist") var yes = false
     @Option(
@@ -66,11 +67,9 @@ struct RescueStore: ParsableCommand {
         let target = RecoveryTarget(path: path).path
         try Self.requireEmpty(target)
         let context = RecoveryContext.standard
-        let scratch = ScratchDirectory("\(target).rescue")
-        defer { withExtendedLifetime(scratch) {} }
-        let sources = try RecoverySources(
-            osdMaps: osdMaps, old: old, keyrings: keyrings, scratch: scratch, context: context)
+        let sources = try openSources(for: target, context)
         let plan = try RescuePlan(sources, members: members, dataDirectory: target)
+        defer { withExtendedLifetime(plan) {} }
         let rescue = plan.rescue
         var output = Output()
         try plan.write(to: &output)
@@ -95,6 +94,17 @@ struct RescueStore: ParsableCommand {
         if plan.hasNewAdminKey { try output.line(RescuePlan.newAdminKeyNotice(in: target)) }
         try writeSteps(rescue, target, to: &output)
         try output.finish()
+    }
+
+    private func openSources(for target: String, _ context: RecoveryContext) throws -> RecoverySources {
+        let opener = SourceOpener(context, scratch: ScratchDirectory(beside: target))
+        defer { withExtendedLifetime(opener) {} }
+        do {
+            return try RecoverySources(
+                osdMaps: osdMaps, old: old, keyrings: keyrings, side: choice.side, opener: opener)
+        } catch let unchosen as UnchosenSides {
+            throw try choice.offer(unchosen.sides, members: members) { _ in (target, []) }
+        }
     }
 
     private static func requireEmpty(_ target: String) throws {

@@ -13,12 +13,13 @@ package struct StoreInventory {
     /// Each thing's description, and bytes that identify its state. The bytes may be secret.
     private var items: [String: ByteBuffer] = [:]
 
-    package init(_ source: StoreSource) {
-        let version = source.intactVersions(of: StorePrefix.mdsMap)?.upperBound ?? 0
+    /// - Parameter map: replaces the store's osdmap.
+    package init(_ source: StoreSource?, map: OSDMap? = nil) {
+        let version = source?.intactVersions(of: StorePrefix.mdsMap)?.upperBound ?? 0
         self.init(
-            OSDMapSource.newestMap(in: source) ?? OSDMap(),
-            source.record(StoreKey(StorePrefix.mdsMap, "\(version)"), as: FSMap.self) ?? FSMap(),
-            RescuedAuth.newest(in: source)?.state ?? AuthFull(), configKeys: source.configKeys)
+            map ?? source?.newestOSDMap ?? OSDMap(),
+            source?.record(StoreKey(StorePrefix.mdsMap, "\(version)"), as: FSMap.self) ?? FSMap(),
+            source.flatMap(RescuedAuth.newest)?.state ?? AuthFull(), configKeys: source?.configKeys ?? [])
     }
 
     init(_ map: OSDMap, _ fsMap: FSMap, _ auth: AuthFull, configKeys: [(key: String, value: ByteBuffer)]) {

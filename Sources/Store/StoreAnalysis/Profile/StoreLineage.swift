@@ -8,14 +8,13 @@ import NIOCore
 /// Decides whether one store is a later state of another. Every tool that chooses among stores relies on this type.
 ///
 /// A recovery or an offline edit of the monmap starts a new history, in which the number of commits means nothing. A copy
-/// that runs apart from its cluster does so too, and only its records show that.
-package struct StoreLineage {
+/// that runs apart from its cluster does so too, and only its records show that. Histories have no order.
+package final class StoreLineage {
     package enum Succession {
-        /// The Paxos log has the older store's last commit. The other cases only lack evidence to the contrary.
+        /// The Paxos log has the older store's last commit.
         case proven
+        /// No record shows that the stores have run apart.
         case sameHistory
-        /// A recovery or an edit lies between the two stores, and no record shows that the older one ran afterwards.
-        case laterHistory
     }
 
     /// The services whose versions only grow, also in a recovery.
@@ -31,9 +30,9 @@ package struct StoreLineage {
     /// Whether members were removed by an edit, with which no monitor has run yet.
     private let hasUnusedMonMap: Bool
     /// The newest log version with a line of a monitor, and the latest time of such a line. Other daemons' clocks may be wrong.
-    private var ownLog = (version: UInt64(0), time: UTime.zero)
+    private lazy var ownLog = readOwnLog()
     /// A time at which the monitors still ran. They may have run for much longer.
-    private var lastActivity = UTime.zero
+    private lazy var lastActivity = max(ownLog.time, osdMapTime(newest(StorePrefix.osdMap)) ?? .zero)
 
     init(_ source: StoreSource, _ profile: StoreProfile) {
         self.source = source
@@ -45,32 +44,32 @@ package struct StoreLineage {
         let metadata = source.record(
             StoreKey(StorePrefix.monitorStore, "last_metadata"), as: MonitorMetadata.self)
         hasUnusedMonMap = profile.monMap.flatMap { metadata?.isOlder(than: $0) } ?? false
-        ownLog = readOwnLog()
-        lastActivity = max(ownLog.time, osdMapTime(newest(StorePrefix.osdMap)) ?? .zero)
     }
 
     /// - Returns: nil unless this store has all commits of `other`, as far as their records show. A corrupt store and its
     ///   predecessor may each continue the other.
     func succession(after other: StoreLineage) -> Succession? {
-        guard firstDifference(from: other) == nil else { return nil }
+        firstDifference(from: other) == nil ? succession(afterAgreeing: other) : nil
+    }
+
+    /// - Parameter other: a store whose Paxos log has no ``firstDifference(from:)``.
+    func succession(afterAgreeing other: StoreLineage) -> Succession? {
+        guard Set([profile.cluster, other.profile.cluster].compactMap(\.self)).count < 2 else { return nil }
         if holdsLastCommit(of: other) { return .proven }
         guard other.profile.lastCommitted == profile.lastCommitted || !other.holdsLastCommit(of: self) else {
             return nil
         }
-        guard !conflicts(with: other), !other.conflicts(with: self) else { return nil }
-        // Versions can be compared only within one history, so only there may corruption excuse a lower one.
-        guard sharesOrigin(with: other) else {
-            let isLater = replacesMonMap(of: other) && covers(other, excusing: { newest($0) == 0 })
-            return isLater ? .laterHistory : nil
+        guard sharesOrigin(with: other), !conflicts(with: other), !other.conflicts(with: self) else {
+            return nil
         }
         let isBehind = profile.lastCommitted < other.profile.lastCommitted && !mayLack(StorePrefix.paxos)
-        return !isBehind && covers(other, excusing: mayLack) ? .sameHistory : nil
+        return !isBehind && covers(other) ? .sameHistory : nil
     }
 
     /// Whether one store continues another, without a recovery or an edit in between.
     static func isOneHistory(_ newer: StoreSource, after older: StoreSource) -> Bool {
         let lineages = [newer, older].map { StoreLineage($0, StoreProfile($0)) }
-        return [.proven, .sameHistory].contains(lineages[0].succession(after: lineages[1]))
+        return lineages[0].succession(after: lineages[1]) != nil
     }
 
     // MARK: The Paxos log
@@ -126,10 +125,10 @@ package struct StoreLineage {
     }
 
     /// Whether no service is behind the other store's, and every pool of that store is here or may have been removed here.
-    private func covers(_ other: StoreLineage, excusing isExcused: (String) -> Bool) -> Bool {
+    private func covers(_ other: StoreLineage) -> Bool {
         let knowsPools = profile.osdMap?.poolMax ?? -1 >= other.profile.osdMap?.poolMax ?? -1
-        return (knowsPools || isExcused(StorePrefix.osdMap))
-            && Self.services.allSatisfy { newest($0) >= other.newest($0) || isExcused($0) }
+        return (knowsPools || mayLack(StorePrefix.osdMap))
+            && Self.services.allSatisfy { newest($0) >= other.newest($0) || mayLack($0) }
     }
 
     /// Whether readable records show that the stores have run apart.
@@ -149,8 +148,7 @@ package struct StoreLineage {
 
     private func hasOtherPools(than other: StoreLineage) -> Bool {
         guard let own = profile.osdMap, let theirs = other.profile.osdMap else { return false }
-        return own.fsid != theirs.fsid
-            || theirs.pools.contains { (own.pools[$0] ?? $1).createTime != $1.createTime }
+        return theirs.pools.contains { (own.pools[$0] ?? $1).createTime != $1.createTime }
     }
 
     // MARK: Times
@@ -175,25 +173,11 @@ package struct StoreLineage {
     private func hasRecordFromBefore(_ other: StoreLineage) -> Bool {
         if ownLog.version > other.ownLog.version, ownLog.time < other.ownLog.time { return true }
         let next = versions[StorePrefix.osdMap]?.first { $0 > other.newest(StorePrefix.osdMap) }
-        return next.flatMap(osdMapTime).map(other.ranWithoutMap(of:)) == true
-    }
-
-    private func ranWithoutMap(of time: UTime) -> Bool { time < lastActivity && !mayLack(StorePrefix.osdMap) }
-
-    /// Whether this store has the map that OSDs have.
-    func has(_ map: OSDMap) -> Bool { osdMapTime(UInt64(map.epoch)) == map.modified }
-
-    /// Whether this store's monitors ran without knowing a map that OSDs had by then.
-    func ranWithout(_ map: OSDMap) -> Bool {
-        let epoch = UInt64(map.epoch)
-        let isUnknown = osdMapTime(epoch).map { $0 != map.modified } ?? (epoch > newest(StorePrefix.osdMap))
-        return isUnknown && ranWithoutMap(of: map.modified)
+        guard let time = next.flatMap(osdMapTime) else { return false }
+        return time < other.lastActivity && !other.mayLack(StorePrefix.osdMap)
     }
 
     // MARK: The monmap
-
-    /// Each recovery raises this epoch.
-    var firstMonMapEpoch: UInt64 { versions[StorePrefix.monMap]?.first ?? 0 }
 
     /// The newest monmap with which a monitor has run.
     private var monMapEpoch: UInt64 {
@@ -211,11 +195,6 @@ package struct StoreLineage {
         let key = StoreKey(StorePrefix.monMap, "latest")
         return source.value(of: key) == other.source.value(of: key)
             || [self, other].contains { $0.hasUnusedMonMap || $0.source.mayHide(key) }
-    }
-
-    private func replacesMonMap(of other: StoreLineage) -> Bool {
-        let times = [self, other].map { $0.profile.monMap?.lastChanged ?? .zero }
-        return Self.isLater(monMap: (monMapEpoch, times[0]), than: (other.monMapEpoch, times[1]))
     }
 
     /// Whether one monmap has replaced another. A recovery that knows no earlier monmap may restart at a lower epoch.

@@ -15,6 +15,8 @@ package struct StoreProfile: Sendable {
     /// The Paxos version that this monitor accepted but did not commit. Other monitors may have committed it.
     package let uncommitted: UInt64?
     package let osdMap: OSDMap?
+    /// The cluster's fsid, or nil if no readable record has it.
+    package private(set) var cluster: CephUUID?
     /// The newest timestamp in the osdmap, the monmap and the cluster log. Paxos versions have no timestamps.
     package let lastChange: UTime?
 
@@ -22,7 +24,10 @@ package struct StoreProfile: Sendable {
         self.init(value: { (try? reader.value(of: $0)) ?? nil })
     }
 
-    package init(_ source: StoreSource) { self.init(value: source.value(of:)) }
+    package init(_ source: StoreSource) {
+        self.init(value: source.value(of:))
+        cluster = cluster ?? source.newestOSDMap?.fsid
+    }
 
     /// - Parameter value: returns a key's value, or nil if it is missing or unreadable.
     private init(value: (StoreKey) -> ByteBuffer?) {
@@ -50,6 +55,7 @@ package struct StoreProfile: Sendable {
             $0
         }
         lastChange = times.max()
+        cluster = monMap?.fsid ?? record(.clusterUUID, StoredText.self).flatMap { CephUUID($0.line) }
     }
 
     /// The monitors in rank order, with their addresses.

@@ -8,13 +8,14 @@ package struct SeenMap: Sendable {
     package init(osd: Int32, map: OSDMap) { (self.osd, self.map) = (osd, map) }
 }
 
-/// Two histories of one cluster: monitors were restarted from an old store, and OSDs know maps that these
-/// monitors never had.
+/// Two histories of one cluster: OSDs know maps that the recovered monitors never had.
 ///
-/// An OSD deletes the PGs of every pool that the next map lacks. The next map is therefore built from the OSDs'
-/// newest map, with the pools of both histories, and with an epoch above all known ones.
+/// An OSD deletes the PGs of every pool that the next map lacks. The next map therefore has the pools of both
+/// histories, and an epoch above all known ones. The rest comes from a map that OSDs have followed.
 struct DivergedMaps {
     let joined: OSDMap
+    /// The map that ``joined`` continues.
+    let base: OSDMap
     /// The pools that the newest store does not know.
     let returned: [String]
     /// Pools whose id was also assigned in the other history. Their objects cannot be distinguished.
@@ -23,11 +24,15 @@ struct DivergedMaps {
     /// Nil if the OSDs' maps are of the same history.
     /// - Parameters:
     ///   - newest: the newest map of all stores.
+    ///   - seen: the newest maps of the OSDs on the chosen side.
+    ///   - others: the newest maps of the other OSDs. They provide the base only if the chosen side has no OSD.
     ///   - stored: the map of an earlier epoch of the same history.
-    init?(_ newest: OSDMap, _ seen: [SeenMap], stored: (UInt64) -> OSDMap?) {
-        let others = seen.map(\.map).filter { !Self.isOfOneHistory($0, newest, stored) }
-        guard let base = others.max(by: { $0.epoch < $1.epoch }) else { return nil }
-        let known = others + [newest]
+    init?(_ newest: OSDMap, _ seen: [OSDMap], _ others: [OSDMap], stored: (UInt64) -> OSDMap?) {
+        let apart = seen.filter { !Self.isOfOneHistory($0, newest, stored) }
+        guard !apart.isEmpty || !others.isEmpty else { return nil }
+        let base = (seen.isEmpty ? others : apart).max { $0.epoch < $1.epoch } ?? newest
+        let known = apart + [newest] + others
+        self.base = base
         var joined = base
         var clashing: Set<String> = []
         for map in known {
@@ -42,7 +47,7 @@ struct DivergedMaps {
                 }
             }
         }
-        joined.poolMax = (known + seen.map(\.map)).map(\.poolMax).max() ?? base.poolMax
+        joined.poolMax = (known + seen).map(\.poolMax).max() ?? base.poolMax
         joined.modified = known.map(\.modified).max() ?? base.modified
         joined.epoch = (known.map(\.epoch).max() ?? base.epoch) &+ 1
         joined.crc = nil
@@ -57,7 +62,8 @@ struct DivergedMaps {
         map.poolNames.contains { $0.value == name } ? "\(name).\(number)" : name
     }
 
-    private static func isOfOneHistory(
+    /// Whether `seen` is `newest` or one of its predecessors.
+    static func isOfOneHistory(
         _ seen: OSDMap, _ newest: OSDMap, _ stored: (UInt64) -> OSDMap?
     ) -> Bool {
         if seen.epoch == newest.epoch { return seen.modified == newest.modified }

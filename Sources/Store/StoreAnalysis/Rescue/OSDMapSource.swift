@@ -21,14 +21,16 @@ struct OSDMapSource {
     var last: UInt64 { UInt64(map.epoch) }
 
     /// Nil if no store has an intact full map.
-    /// - Parameter seen: the newest maps of OSDs.
-    init?(_ sources: [StoreSource], seen: [SeenMap] = []) {
+    /// - Parameters:
+    ///   - seen: the newest maps of OSDs.
+    ///   - others: the newest maps of OSDs that followed a history which the operator has not chosen.
+    init?(_ sources: [StoreSource], seen: [OSDMap] = [], others: [OSDMap] = []) {
         let found = sources.compactMap { source in Self.newestMap(in: source).map { (source, $0) } }
         guard let best = found.max(by: { $0.1.epoch < $1.1.epoch }) else { return nil }
         newest = best.0
         let same = found.filter { $0.1.fsid == best.1.fsid }.map(\.0)
         let epochs = Self.epochs(endingWith: best.1, of: [best.0] + same)
-        diverged = DivergedMaps(best.1, seen.filter { $0.map.fsid == best.1.fsid }) { epoch in
+        diverged = DivergedMaps(best.1, seen.filter { $0.fsid == best.1.fsid }, others) { epoch in
             epochs.first { $0.epoch == epoch }
                 .flatMap { Self.fullMap(epoch, $0.source) }
         }
@@ -66,7 +68,9 @@ struct OSDMapSource {
         return OSDMapRebuild.apply(change, to: map) != nil
     }
 
-    static func newestMap(in source: StoreSource) -> OSDMap? {
+    static func newestMap(in source: StoreSource) -> OSDMap? { source.newestOSDMap }
+
+    static func findNewestMap(in source: StoreSource) -> OSDMap? {
         for epoch in source.keys(of: StorePrefix.osdMap).compactMap(fullNumber).sorted(by: >)
         where hasIntact(epoch, source) {
             if let map = fullMap(epoch, source) { return map }
@@ -74,7 +78,7 @@ struct OSDMapSource {
         return nil
     }
 
-    private static func fullMap(_ epoch: UInt64, _ source: StoreSource) -> OSDMap? {
+    static func fullMap(_ epoch: UInt64, _ source: StoreSource) -> OSDMap? {
         guard let map = source.record(.full(StorePrefix.osdMap, epoch), as: OSDMap.self),
             UInt64(map.epoch) == epoch,
             map.verifiedCRC != false

@@ -20,16 +20,17 @@ extension Rescue {
     private var fillings: [(key: String, value: ByteBuffer)] {
         guard let newest = configuration, newest.isCorrupt else { return [] }
         var found: [String: ByteBuffer] = [:]
+        var later = [newest]
         for older in inputs.old where older !== newest {
             for key in older.keys(of: StorePrefix.configKeys) where found[key] == nil {
                 let storeKey = StoreKey(StorePrefix.configKeys, key)
                 // A key outside the corrupt parts is absent because it was removed.
-                guard newest.gaps.contains(where: { $0.mayHide(storeKey) }),
-                    newest.value(of: storeKey) == nil,
-                    let value = older.value(of: storeKey)
+                guard newest.mayHide(storeKey), newest.value(of: storeKey) == nil,
+                    !later.contains(where: { $0.hasRemoved(storeKey) })
                 else { continue }
-                found[key] = value
+                found[key] = older.value(of: storeKey)
             }
+            later.append(older)
         }
         return found.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
     }

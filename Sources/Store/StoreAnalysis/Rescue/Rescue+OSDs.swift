@@ -7,8 +7,8 @@ import MonitorStore
 extension Rescue {
     /// The OSDs whose own maps are among the inputs.
     private var readOSDs: Set<Int32> {
-        Set(inputs.seen.map(\.osd)).union(
-            inputs.maps.compactMap { RescuedAuth.newest(in: $0)?.state.keys.secrets.keys }
+        Set((inputs.seen + inputs.otherOSDs).map(\.osd)).union(
+            inputs.collected.compactMap { RescuedAuth.newest(in: $0)?.state.keys.secrets.keys }
                 .joined().compactMap { $0.type == .osd ? Int32($0.id) : nil })
     }
 

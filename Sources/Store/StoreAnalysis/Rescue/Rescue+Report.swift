@@ -98,9 +98,10 @@ extension Rescue {
         guard let diverged = osdMaps.diverged else { return [] }
         var losses = [
             RescueLoss(
-                what: "changes to OSDs and pools that monitors made while running on an old store",
+                what: "changes to OSDs and pools in the other history of the osdmap",
                 meaning:
-                    "the OSDs' maps have diverged from those of these monitors, and take precedence"
+                    "the new map continues e\(diverged.base.epoch) of \(diverged.base.modified.toTheSecond) UTC, which "
+                    + "OSDs have followed, and has the pools of every OSD that was read"
                     + (diverged.returned.isEmpty
                         ? "" : "; restored pools: \(diverged.returned.joined(separator: ", "))"))
         ]
@@ -109,7 +110,7 @@ extension Rescue {
                 RescueLoss(
                     what: "perhaps objects of \(diverged.clashing.joined(separator: ", "))",
                     meaning:
-                        "two pools had the same id, one of them on the old store: check their objects before you write"
+                        "two pools had the same id, one in each history: check their objects before you write"
                 ))
         }
         return losses
@@ -180,9 +181,11 @@ extension Rescue {
             RescueLoss(
                 what: "perhaps some config-keys\(locations), including keys of encrypted disks",
                 meaning:
-                    "\(isAnywhere ? "parts" : "that part") of \(source.name) cannot be read: do not reboot hosts with encrypted "
+                    "\(isAnywhere ? "parts" : "that part") of \(source.name) may be lost: do not reboot hosts with encrypted "
                     + "OSDs before `ceph config-key ls` shows dm-crypt/osd/…/luks for each"
-                    + (filled.isEmpty ? "" : "; from older stores: \(filled.joined(separator: ", "))"),
+                    + (filled.isEmpty
+                        ? ""
+                        : "; from older stores, and possibly removed since: \(filled.joined(separator: ", "))"),
                 commands: ["ceph config dump", "ceph config-key ls"])
         ]
     }
@@ -209,7 +212,7 @@ extension Rescue {
             RescueLoss(
                 what: "perhaps the latest changes to \(lacking.map(\.title).joined(separator: ", "))",
                 meaning:
-                    "parts of \(Set(lacking.map(\.source)).sorted().joined(separator: ", ")) cannot be read: check "
+                    "parts of \(Set(lacking.map(\.source)).sorted().joined(separator: ", ")) may be lost: check "
                     + "whether recent changes are missing",
                 commands: lacking.map(\.command))
         ]

@@ -20,9 +20,11 @@ package struct Rescue {
         package var seen: [SeenMap] = []
         /// Stores of monitors and backups, however old or corrupt.
         package var old: [StoreSource] = []
-        /// The stores that ``chooseHistory(replaced:)`` has removed from ``old``.
+        /// The cluster's stores that are not on the chosen side, including those with collected maps.
         var leftOut: [StoreSource] = []
-        /// The order of ``old``, as ``chooseHistory(replaced:)`` has found it.
+        /// The newest maps of the cluster's OSDs that are not on the chosen side.
+        var otherOSDs: [SeenMap] = []
+        /// The order of ``old``, as ``chooseSide(named:)`` has found it.
         var ranking: [StoreRanking.Entry] = []
         /// The time of the recovery, which tells its monmap from that of another recovery.
         package var now: UTime?
@@ -31,6 +33,9 @@ package struct Rescue {
         package var members: [(name: String, address: String?)] = []
 
         package init() {}
+
+        /// The stores of all OSDs that were read, on either side.
+        var collected: [StoreSource] { maps + leftOut.filter(\.isCollected) }
     }
 
     let inputs: Inputs
@@ -55,8 +60,10 @@ package struct Rescue {
 
     package init(_ inputs: Inputs) throws {
         self.inputs = inputs
-        let collectedMaps = inputs.maps.compactMap(OSDMapSource.newestMap).map { SeenMap(osd: -1, map: $0) }
-        guard let osdMaps = OSDMapSource(inputs.maps + inputs.old, seen: inputs.seen + collectedMaps) else {
+        let seen = inputs.seen.map(\.map) + inputs.maps.compactMap(\.newestOSDMap)
+        let others =
+            inputs.otherOSDs.map(\.map) + inputs.leftOut.filter(\.isCollected).compactMap(\.newestOSDMap)
+        guard let osdMaps = OSDMapSource(inputs.maps + inputs.old, seen: seen, others: others) else {
             throw Failure(
                 description:
                     "no input has an intact OSD map: stop the OSDs and collect their maps first "
@@ -64,13 +71,12 @@ package struct Rescue {
         }
         self.osdMaps = osdMaps
         let fsid = osdMaps.map.fsid
-        let old = try inputs.old.filter { source in
-            guard let other = OSDMapSource.newestMap(in: source)?.fsid, other != fsid else { return true }
-            throw Failure(description: "\(source.name) belongs to another cluster (\(other), not \(fsid))")
-        }
+        let old = inputs.old
         let osds = Set(osdMaps.map.osdNumbers.filter(osdMaps.map.exists))
         // ceph-objectstore-tool also collects the OSDs' keys.
-        let collected = inputs.maps.compactMap { RescuedAuth.newest(in: $0).map { KeyRing($0.state.keys) } }
+        let collected = inputs.collected.compactMap {
+            RescuedAuth.newest(in: $0).map { KeyRing($0.state.keys) }
+        }
         authKeys = RescuedAuth(old, collected + inputs.keyrings, osds: osds)
         services = RescuedService.kinds.compactMap {
             RescuedService($0, in: $0.service == StorePrefix.keyValues ? inputs.configKeySources : old)

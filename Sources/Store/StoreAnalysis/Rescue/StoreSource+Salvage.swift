@@ -1,21 +1,40 @@
 import MonitorStore
 
 extension StoreSource {
-    /// Opens the store in a data directory. If its files are corrupt, everything that can be read is copied first.
-    /// - Parameter scratch: an unused path for that copy, which must outlive the source.
+    package typealias Watching = (any KeyValueReader) -> any KeyValueReader
+
+    /// Checks and opens the store in a data directory. If its files are corrupt, everything that can be read is copied first.
+    /// - Parameter scratch: returns an unused path for that copy, which must outlive the source.
     package static func open(
-        name: String, _ directory: MonitorDirectory, scratch: String
+        name: String, _ directory: MonitorDirectory, start: @escaping StoreChecker.Start, watching: Watching,
+        scratch: () throws -> String
     ) throws -> StoreSource {
-        do {
-            return try StoreSource(name: name, SnapshotStore(path: directory.database))
-        } catch let error as StoreError where directory.canBeSalvaged(after: error) {
-            return try salvage(name: name, directory.database, scratch: scratch)
+        var snapshot: (any KeyValueReader)?
+        var keys: [String: [String]] = [:]
+        let report = try StoreChecker.check(
+            directory, start: start,
+            watching: { store in
+                snapshot = store
+                return watching(store)
+            }, visit: { keys[$0.prefix, default: []].append($0.key) })
+        if let snapshot, !report.needsSalvage {
+            return try StoreSource(name: name, snapshot, report: report, keys: keys)
         }
+        let copy = try SalvagedCopy(of: directory.database, at: scratch())
+        return try StoreSource(
+            name: name, copy.store, report: report, gaps: copy.gaps, mayBeOld: copy.mayBeOld)
     }
 
-    private static func salvage(name: String, _ database: String, scratch: String) throws -> StoreSource {
-        let copy = try SalvagedCopy(of: database, at: scratch)
-        return try StoreSource(name: name, copy.store, gaps: copy.gaps, mayBeOld: copy.mayBeOld)
+    /// Checks and opens a backup, or a state of an archive.
+    /// - Parameter files: the findings about the archive's files. They do not concern a state that can be read.
+    package static func open(
+        name: String, backup: any KeyValueReader, files: [Finding] = [], start: @escaping StoreChecker.Start,
+        watching: Watching
+    ) throws -> StoreSource {
+        let report = try StoreChecker.check(watching(backup), start: start).ofBackup
+        let source = try StoreSource(name: name, backup, report: report)
+        source.report = CheckReport(files, with: report)
+        return source
     }
 }
 

@@ -1,4 +1,5 @@
 import CephEncoding
+import CephPlacement
 import CephTypes
 import MonitorStore
 import NIOCore
@@ -7,10 +8,14 @@ import NIOCore
 package final class StoreSource {
     /// The store's path, as shown in reports.
     package let name: String
-    /// The parts that are unreadable, that were when the store was repaired, or that a sync has not copied yet.
-    package let gaps: [Gap]
-    /// Whether files are corrupt now.
-    let needsRepair: Bool
+    /// The store's condition; nil if the caller needs only its contents, and has not checked it.
+    package internal(set) var report: CheckReport?
+    /// The parts that are unreadable, that a repair or another loss has removed, or that a sync has not copied yet.
+    package private(set) var gaps: [Gap]
+    /// Whether `ceph-objectstore-tool --op update-mon-db` made the store, from OSDs.
+    package private(set) var isCollected = false
+    /// The newest osdmap that is intact.
+    private(set) lazy var newestOSDMap = OSDMapSource.findNewestMap(in: self)
     private let reader: any KeyValueReader
     /// The readable keys, in database order.
     private var keysByPrefix: [String: [String]] = [:]
@@ -19,37 +24,60 @@ package final class StoreSource {
     /// Whether a newer value of a key may be lost.
     private let mayBeOld: (StoreKey) -> Bool
 
-    /// Reads every key once.
     /// - Parameters:
     ///   - reader: the readable contents of the store.
+    ///   - keys: all keys of `reader` by prefix, if a check has listed them. Otherwise every key is read once.
     ///   - gaps: the unreadable parts.
     package init(
-        name: String, _ reader: any KeyValueReader, gaps: [Gap] = [],
-        mayBeOld: @escaping (StoreKey) -> Bool = { _ in false }
+        name: String, _ reader: any KeyValueReader, report: CheckReport? = nil,
+        keys: [String: [String]]? = nil,
+        gaps: [Gap] = [], mayBeOld: @escaping (StoreKey) -> Bool = { _ in false }
     ) throws {
-        (self.name, self.reader, self.mayBeOld) = (name, reader, mayBeOld)
+        self.name = name
+        self.reader = reader
+        self.report = report
+        let outdated = Set(report?.findings.flatMap(\.remedies).compactMap(\.replayedKey) ?? [])
+        self.mayBeOld = { outdated.contains($0) || mayBeOld($0) }
+        self.gaps = try gaps + RepairDoubts.recorded(in: reader)
+        keysByPrefix = try keys ?? Self.listKeys(of: reader)
+        if try reader.value(of: .inSync) != nil {
+            self.gaps.append(.ofSync(lastConfigKey: self.keys(of: StorePrefix.configKeys).last))
+        } else if !isCorrupt, hasOnlyCollectedKeys {
+            isCollected = true
+        } else if let loss = report?.signOfLostKeys {
+            self.gaps.append(Gap(loss))
+        }
+        if isCorrupt { try indexLog() }
+    }
+
+    private static func listKeys(of reader: any KeyValueReader) throws -> [String: [String]] {
         var keys: [String: [String]] = [:]
         try reader.forEach { prefix, key, _ in
             keys[String(cephBytes: prefix), default: []].append(String(cephBytes: key))
             return true
         }
-        keysByPrefix = keys
-        let unsynced = try reader.value(of: .inSync).map { _ in
-            Gap.ofSync(lastConfigKey: keys[StorePrefix.configKeys]?.last)
-        }
-        self.gaps = try gaps + RepairDoubts.recorded(in: reader) + [unsynced].compactMap(\.self)
-        needsRepair = !gaps.isEmpty
-        if !gaps.isEmpty { try indexLog() }
+        return keys
     }
 
-    /// Whether `ceph-objectstore-tool --op update-mon-db` made it, from OSDs.
-    package var isCollected: Bool {
-        gaps.isEmpty && !keys(of: StorePrefix.osdMap).isEmpty && keys(of: StorePrefix.paxos).isEmpty
-            && keys(of: StorePrefix.monMap).isEmpty
-            && keys(of: StorePrefix.mkfs).isEmpty
+    private var hasOnlyCollectedKeys: Bool {
+        !keys(of: StorePrefix.osdMap).isEmpty
+            && [StorePrefix.paxos, StorePrefix.monMap, StorePrefix.mkfs].allSatisfy { keys(of: $0).isEmpty }
     }
 
+    /// Whether the store may lack keys.
     package var isCorrupt: Bool { !gaps.isEmpty }
+
+    /// Whether the contiguous end of the Paxos log shows that a missing key was removed, and not lost.
+    func hasRemoved(_ key: StoreKey) -> Bool {
+        guard let log else { return false }
+        if let outcome = log.outcomes[key] {
+            return outcome.value == nil && outcome.paxosVersion >= log.unbrokenFrom
+        }
+        return log.erasedRanges.contains { prefix, start, end, version in
+            version >= log.unbrokenFrom && !StoreKey.precedes(key, StoreKey(prefix, start))
+                && StoreKey.precedes(key, StoreKey(prefix, end))
+        }
+    }
 
     /// Whether a key may have been in a lost part.
     func mayHide(_ key: StoreKey) -> Bool {
@@ -106,8 +134,9 @@ package final class StoreSource {
         value(of: key).flatMap { try? CephDecoder.decode(type, from: $0) }
     }
 
-    /// Whether a value exists and decodes as the type that its key implies.
+    /// Whether one of the store's keys has a value that decodes as the type that the key implies.
     func isIntact(_ key: StoreKey) -> Bool {
+        if report?.isClean == true { return true }
         guard let value = value(of: key) else { return false }
         do {
             _ = try StoredValues.decode(value, prefix: key.prefix, key: key.key)

@@ -31,9 +31,12 @@ enum LostPools {
             guard let value = present[setting.name], value != setting.value else { continue }
             // The autoscaler sets these.
             if scales, ["pg_num", "pgp_num"].contains(setting.name) { continue }
+            let count = Int64(scales ? new.pgNumTarget : old.pgNumTarget)
+            let needed = PoolSetting(name: "pg_num", value: "\(setting.pgCount(nearest: count))")
+            let steps = (needed.value == "\(count)" ? [] : [needed]) + [setting]
             add(
                 setting.name, setting.value, value,
-                setting.isRestorable ? setting.commands(pool: name, flags: new.flags) : [])
+                setting.isRestorable ? steps.flatMap { $0.commands(pool: name, flags: new.flags) } : [])
         }
         for (application, pairs) in old.applicationMetadata
         where new.applicationMetadata[application] != pairs {

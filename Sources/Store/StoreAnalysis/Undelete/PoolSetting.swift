@@ -64,6 +64,12 @@ struct PoolSetting {
         !(name.hasPrefix("allow_ec_") && value == "false" || name == "dedup_tier" && value == "0")
     }
 
+    /// The nearest PG count at which a monitor accepts this setting.
+    func pgCount(nearest count: Int64) -> Int64 {
+        guard let bound = Int64(value), bound > 0 else { return count }
+        return name == "pg_num_min" ? max(count, bound) : name == "pg_num_max" ? min(count, bound) : count
+    }
+
     /// Whether a new pool has this value by default.
     var isDefault: Bool {
         switch name {

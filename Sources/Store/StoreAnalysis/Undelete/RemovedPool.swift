@@ -78,13 +78,17 @@ extension LostPools {
         _ name: String, _ pool: PGPool, _ map: OSDMap, _ script: inout RestoreScript
     ) {
         let rule = map.ruleName(pool.crushRule)
-        let pgCounts = ["\(pool.pgNumTarget)", "\(pool.pgpNumTarget)"]
+        let settings = PoolSetting.all(of: pool, in: map)
+        // `fs new` sets a pg_num_min above the pool's PG count, which `osd pool set` refuses.
+        let pgCounts = [pool.pgNumTarget, pool.pgpNumTarget].map { count in
+            "\(settings.reduce(Int64(count)) { $1.pgCount(nearest: $0) })"
+        }
         script.ceph(
             ["osd", "pool", "create", name] + pgCounts + [pool.typeName]
                 + (pool.isErasure ? [pool.erasureCodeProfile, rule] : [rule])
                 // Names that start with a dot are reserved for Ceph's own pools.
                 + (name.hasPrefix(".") ? ["--yes-i-really-mean-it"] : []))
-        for setting in PoolSetting.all(of: pool, in: map) where !setting.isDefault {
+        for setting in settings where !setting.isDefault {
             if ["crush_rule", "pg_num", "pgp_num"].contains(setting.name) { continue }
             if PoolVariable.named(setting.name)?.scope == .tiers { continue }
             script.ceph(setting.words(pool: name))
