@@ -74,6 +74,17 @@ extension RealHostTests {
             """)
     }
 
+    @Test func `doctor prints no start for the only monitor if that would erase its store`() throws {
+        try expectSuccess(
+            """
+            mon --mkfs; mon; monctl fsid; monctl daemon mon.a sync_force --yes-i-really-mean-it
+            pid=$(< pid); kill $pid; within test ! -e /proc/$pid
+            if monctl doctor > said; then false; fi
+            grep 'Most likely cause: mon.a would erase its store' said
+            if grep 'systemctl start' said; then false; fi
+            """)
+    }
+
     @Test func `doctor unmasks a unit before it starts it`() throws {
         try expectSuccess(
             """

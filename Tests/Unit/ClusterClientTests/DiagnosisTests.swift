@@ -148,6 +148,51 @@ final class DiagnosisTests {
         #expect(!text.contains("--move"))
     }
 
+    /// Stops a monitor on this host, whose store is in this condition; nil if `check` has not ended in time.
+    private func check(_ index: Int, _ condition: StoreCondition?, isFull: Bool = false) {
+        stop(index)
+        addStore(index)
+        if isFull { monitors[index].local?.note(free: 0, of: 100, required: 5) }
+        monitors[index].local?.note(check: condition)
+    }
+
+    private func loseQuorum() {
+        for index in 0..<2 { reply(index, "probing") }
+    }
+
+    @Test
+    func `a corrupt store on a full disk is replaced beside a quorum, and otherwise repaired elsewhere`() {
+        check(2, StoreCondition(corruption: "bad block"), isFull: true)
+        #expect(blamed == ["2 store_corrupt", "2 disk_full"])
+        #expect(text.contains(#"mktemp -d "${OTHER_DISK:?"#))
+        #expect(!text.contains("monstore-tool"))
+        loseQuorum()
+        #expect(text.contains("repair --into OTHER_DISK/mon.c.repaired"))
+        #expect(text.contains("repair --use OTHER_DISK/mon.c.repaired"))
+        #expect(!text.contains("compact"))
+    }
+
+    @Test func `a store that was not checked in time is compacted only after a check`() {
+        loseQuorum()
+        check(2, nil, isFull: true)
+        #expect(text.contains("check', and if that finds no error, 'monstore-tool /srv/ceph-c compact'"))
+        #expect(text.contains("repair --use"))
+    }
+
+    @Test func `a start that would erase the store is printed only beside a quorum`() {
+        check(2, StoreCondition(pendingSync: "force_sync is set"))
+        #expect(text.contains("systemctl start"))
+        loseQuorum()
+        #expect(blamed.first == "2 sync_pending")
+        #expect(!text.contains("systemctl start"))
+    }
+
+    @Test func `the warnings of check are shown with a stopped monitor`() {
+        check(2, StoreCondition(warnings: ["a repair lost keys"]))
+        #expect(blamed == ["2 not_running"])
+        #expect(text.contains("a repair lost keys"))
+    }
+
     private func report(checks: String = "", log: [(time: String, priority: String, text: String)] = []) {
         let lines = log.map {
             #"{"name":"mon.a","stamp":"1970-01-01T\#($0.time):00.000000+0000","priority":"\#($0.priority)","message":"\#($0.text)"}"#
@@ -168,6 +213,13 @@ final class DiagnosisTests {
         #expect(text.contains("\n    fix MON_STORE_CORRUPT\n"))
         #expect(text.contains("Note: health warning MON_DISK_LOW: bad; fix MON_DISK_LOW"))
         #expect(!text.contains("OSD_FULL"))
+    }
+
+    @Test func `no compaction is advised beside MON_STORE_CORRUPT`() {
+        check(2, StoreCondition(), isFull: true)
+        #expect(text.contains("ceph-c compact"))
+        report(checks: #""MON_STORE_CORRUPT":{"severity":"HEALTH_ERR","summary":{"message":"bad"}}"#)
+        #expect(!text.contains("compact"))
     }
 
     @Test func `a finding comes with the recent warnings and the lines about its monitor, each once`() {

@@ -38,7 +38,7 @@ extension FaultRules {
         }
         // The start check meets the same faults, but gives them no code of their own.
         var found = [faults, local.obstacles].first { !$0.isEmpty } ?? [stop(of: local)].compactMap(\.self)
-        if !found.isEmpty { found[0].details += local.storeWarnings }
+        if !found.isEmpty { found[0].details += local.condition?.warnings ?? [] }
         return found
     }
 

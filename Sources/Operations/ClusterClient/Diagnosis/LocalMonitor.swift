@@ -11,9 +11,6 @@ import SystemSupport
 
 /// A monitor's data directory on this host.
 struct LocalMonitor: Sendable {
-    /// The result of `check`, which has found an error or none.
-    enum Condition: Sendable { case corrupt, withoutErrors }
-
     let name: String
     let path: String
     /// The process that has the store open.
@@ -37,9 +34,7 @@ struct LocalMonitor: Sendable {
     /// The failures of the start check.
     private(set) var obstacles: [QuorumFinding] = []
     /// Nil if `check` has not judged the store.
-    private(set) var condition: Condition?
-    /// The findings of `check` that are no errors.
-    private(set) var storeWarnings: [String] = []
+    private(set) var condition: StoreCondition?
     /// The keys and capabilities in the store of a running monitor; nil if they were not read.
     private(set) var keys: CephMap<AuthEntityName, EntityAuth>?
     private(set) var logs = MonitorLogs.Excerpts()
@@ -119,35 +114,21 @@ struct LocalMonitor: Sendable {
                 } ?? nil
         } else if isKnownToBeStopped {
             let result = await blocking(atMost: .seconds(8)) {
-                Result { try CheckReport(of: MonitorDirectory(path: path)) }
+                Result { StoreCondition(try CheckReport(of: MonitorDirectory(path: path)), path: path) }
             }
             do { monitor.note(check: try result?.get()) } catch { monitor.note(error) }
         }
         return monitor
     }
 
-    /// - Parameter report: nil if `check` has not ended in time.
-    mutating func note(check report: CheckReport?) {
-        guard let report else {
+    /// - Parameter condition: nil if `check` has not ended in time.
+    mutating func note(check condition: StoreCondition?) {
+        guard let condition else {
             return unexamined.append(
                 "the store of mon.\(name), which was not checked in time; run 'monstore-tool \(path) check'")
         }
-        var errors = report.faults.filter { $0.severity == .error && $0 != report.pendingSync }
-        // The keyring is no part of the store, and no repair restores it.
-        if let index = errors.firstIndex(where: { $0.location == "keyring" }) {
-            let keyring = errors.remove(at: index)
-            faults.append(
-                QuorumFinding(.cannotStart, "check: \(keyring.summary)", advice: keyring.fixText(path: path)))
-        }
-        condition = errors.isEmpty ? .withoutErrors : .corrupt
-        storeWarnings = report.faults.filter { $0.severity != .error }.prefix(3).map {
-            "check: \($0.summary)"
-        }
-        if let sync = report.pendingSync {
-            faults.append(QuorumFinding(.syncPending, "check: \(sync.summary)"))
-        }
-        guard let first = errors.first else { return }
-        faults.append(QuorumFinding(.storeCorrupt, "check finds \(report.verdict): \(first.summary)"))
+        self.condition = condition
+        faults += condition.faults
     }
 
     private mutating func note(_ error: any Error) {

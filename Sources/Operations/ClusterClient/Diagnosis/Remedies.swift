@@ -62,7 +62,7 @@ struct Remedies: Sendable {
 
     /// A compaction fails on a corrupt block, so it is advised only for a store in which `check` finds no error.
     private func compactionAdvice(_ monitor: ObservedMonitor) -> String {
-        if monitor.local?.condition == .corrupt || monitor.report.fault == .storeCorrupt
+        if monitor.local?.condition?.corruption != nil || monitor.report.fault == .storeCorrupt
             || rules.health?.checks.contains(where: { $0.code == "MON_STORE_CORRUPT" }) == true
         {
             return "First follow the steps for the corrupt store"
