@@ -196,13 +196,6 @@ package final class StoreLineage {
         return source.value(of: key) == other.source.value(of: key)
             || [self, other].contains { $0.hasUnusedMonMap || $0.source.mayHide(key) }
     }
-
-    /// Whether one monmap has replaced another. A recovery that knows no earlier monmap may restart at a lower epoch.
-    package static func isLater<Time: Comparable>(
-        monMap: (epoch: UInt64, changed: Time), than other: (epoch: UInt64, changed: Time)
-    ) -> Bool {
-        monMap.epoch > other.epoch && monMap.changed >= other.changed
-    }
 }
 
 extension MonitorMetadata {
