@@ -67,7 +67,7 @@ package final class ArchiveWriter {
     /// Whether the newest segment is missing or corrupt, so that a full copy is due.
     package var needsCopy: Bool { segment?.isIntact != true }
 
-    /// Chooses or creates the key for new frames.
+    /// Chooses or creates the key for new frames. A key that opens only as an earlier version read the key file is retired.
     private static func key(
         _ keys: ArchiveKeys, of archive: Archive, _ secret: ArchiveKeys.Secret?, _ recipients: [[UInt8]]
     ) throws -> UInt32 {
@@ -89,9 +89,10 @@ package final class ArchiveWriter {
                     .unsupported,
                     "\(archive.path) is not encrypted; use a new directory for an encrypted archive")
             }
-        } else if keys.canOpen(newest) {
-            return newest
-        } else if recipients.isEmpty {
+        } else if keys.opensUnderPresentRule(newest) {
+            // An earlier version may have accepted a file that is no secret.
+            if secret?.isPrivateKey == true || (try? secret?.lock()) != nil { return newest }
+        } else if recipients.isEmpty, !keys.canOpen(newest) {
             throw StoreError(
                 .unsupported,
                 "\(archive.path) is encrypted; pass its passphrase with --archive-key, or use --recipient")

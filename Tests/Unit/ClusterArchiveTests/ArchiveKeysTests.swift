@@ -1,6 +1,7 @@
 import CephEncoding
 import Foundation
 import MonitorStore
+import NIOCore
 import TestSupport
 import Testing
 
@@ -13,22 +14,39 @@ import Testing
         try #require(try Program.run("/usr/bin/openssl", arguments).status == 0)
     }
 
+    /// Adds a key that is encrypted with exactly these bytes, as an earlier version may have chosen them.
+    private func addOldKey(_ passphrase: some Sequence<UInt8>, to archive: String) throws -> UInt32 {
+        let number = ArchiveKeys(archive, nil).newest + 1
+        let sealed = try SealedBytes.seal(
+            ByteBuffer(bytes: SealedBytes.newKey()), .passphrase(Array(passphrase)))
+        try Data(sealed.readableBytesView).write(to: URL(fileURLWithPath: "\(archive)/key-\(number)"))
+        return number
+    }
+
+    @Test func `New commits need the whole key file, even if its first line opens the older ones`() throws {
+        let firstLine = ArchiveKeys.Secret(contents: Array("# passphrase\n".utf8))
+        let whole = ArchiveKeys.Secret(contents: Array("# passphrase\nhorse\n".utf8))
+        var cluster = RecordedCluster(seed: 1)
+        _ = try cluster.commit()
+        try cluster.copy(to: ArchiveWriter(path: scratch.path, secret: firstLine))
+        try ArchiveWriter(path: scratch.path, secret: whole).append([cluster.commit()])
+        let state = try Archive(path: scratch.path, secret: whole).state(at: nil)
+        #expect(try state.store.contents() == cluster.states.last?.contents)
+        #expect(throws: StoreError.self) { try Archive(path: scratch.path, secret: firstLine).state(at: nil) }
+    }
+
     @Test(arguments: [
         "-----BEGIN CERTIFICATE-----\nMIIB\n-----END CERTIFICATE-----\n", "[mon.]\r\n\tkey = AQA2gwFr\r\n",
         "# the cluster\n[client.admin]\nkey=AQA2gwFr\n", "ssh-ed25519 AAAAC3Nz operator\n",
     ])
-    func `A file whose first line is no secret encrypts no new archive, and opens an old one`(text: String)
+    func `A file whose first line is no secret encrypts nothing new, and opens an old one`(text: String)
         throws
     {
         let secret = ArchiveKeys.Secret(contents: Array(text.utf8))
         #expect(throws: StoreError.self) { try ArchiveWriter(path: scratch.path, secret: secret) }
-        var cluster = RecordedCluster(seed: 1)
-        _ = try cluster.commit()
-        let line = Array(text.utf8.prefix { $0 >= 0x20 })
-        try cluster.copy(to: ArchiveWriter(path: scratch.path, secret: .passphrase(line)))
-        #expect(
-            try Archive(path: scratch.path, secret: secret).state(at: nil).store.contents()
-                == cluster.states.last?.contents)
+        let old = try addOldKey(text.utf8.prefix { $0 >= 0x20 }, to: scratch.path)
+        #expect(ArchiveKeys(scratch.path, secret).canOpen(old))
+        #expect(throws: StoreError.self) { try ArchiveWriter(path: scratch.path, secret: secret) }
         #expect(secret.warning(forArchive: scratch.path) != nil)
     }
 
@@ -68,7 +86,7 @@ import Testing
         try writer.append([cluster.commit(), cluster.commit()])
         let state = try Archive(path: scratch.path, secret: secret).state(at: nil)
         #expect(try state.store.contents() == cluster.states.last?.contents)
-        for wrong in [nil, ArchiveKeys.Secret.passphrase(Array("wrong horse".utf8))] {
+        for wrong in [nil, ArchiveKeys.Secret(contents: Array("wrong horse".utf8))] {
             #expect(throws: StoreError.self) { try Archive(path: scratch.path, secret: wrong).state(at: nil) }
         }
         #expect(throws: StoreError.self) { try ArchiveWriter(path: scratch.path) }
@@ -94,8 +112,7 @@ import Testing
         throws
     {
         let directory = try TemporaryDirectory()
-        let earlier: ArchiveKeys.Secret = file[0] == 0xef ? .passphrase(file.dropLast(2)) : .keyFile(file)
-        let old = try ArchiveKeys(directory.path, earlier).make(for: [])
+        let old = try addOldKey(file[0] == 0xef ? file.dropLast(2) : file, to: directory.path)
         let new = try ArchiveKeys(directory.path, .init(contents: file)).make(for: [])
         let saved = ArchiveKeys(directory.path, .init(contents: file))
         #expect(saved.canOpen(old) && saved.canOpen(new))
@@ -114,7 +131,7 @@ import Testing
     {
         let binary: [UInt8] = [0xff, 0x0a, 1, 2, 3]
         try Archive.create(scratch.path)
-        let old = try ArchiveKeys(scratch.path, .passphrase([0xff])).make(for: [])
+        let old = try addOldKey([0xff], to: scratch.path)
         let new = try ArchiveKeys(scratch.path, .init(contents: binary)).make(for: [])
         let keys = ArchiveKeys(scratch.path, .init(contents: binary))
         #expect(keys.canOpen(old) && keys.canOpen(new))
