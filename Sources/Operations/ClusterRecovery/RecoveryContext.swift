@@ -10,6 +10,8 @@ package struct RecoveryContext {
     package var storeOptions = StoreOptions()
     /// The engine of new stores. Nil keeps the engine of the replaced store, or else selects RocksDB.
     package var newEngine: StoreEngine?
+    /// Replaces the usual way to open a backup, to supply a key or to select an earlier snapshot.
+    package var backupOpener: ((String) throws -> BackupStore)?
     /// Opens an archive, with its key if it is encrypted.
     package var openArchive: (String) throws -> Archive = { try Archive(path: $0, secret: nil) }
     /// Returns the state of an archive to recover from.
@@ -24,7 +26,8 @@ package struct RecoveryContext {
 
     /// Opens a backup, and reports any part of it that cannot be read.
     package func openBackup(_ path: String) throws -> BackupStore {
-        let backup = try BackupStore(path: path)
+        if let backupOpener { return try backupOpener(path) }
+        let backup = try BackupStore(salvaging: path)
         if let warning = backup.warning { report(warning) }
         return backup
     }

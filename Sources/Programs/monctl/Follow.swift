@@ -9,7 +9,6 @@ import FoundationEssentials
 import Messenger
 import MonitorStore
 import NIOPosix
-import StoreAnalysis
 import SystemSupport
 import WebPort
 
@@ -121,29 +120,11 @@ struct Follow: AsyncParsableCommand {
         return watch
     }
 
-    /// The retention periods from the `--keep` options.
-    private var keeping: RetentionPolicy {
-        get throws {
-            func seconds(_ name: String, _ text: String) throws -> UInt32 {
-                guard let span = TypedSpan.seconds(text) else {
-                    throw ValidationError(
-                        "invalid \(name) '\(text)': expected a duration such as 12h, 7d or 4w")
-                }
-                return span
-            }
-            var keeping = RetentionPolicy()
-            keeping.all = try seconds("--keep", keep)
-            keeping.hourly = try seconds("--keep-hourly", keepHourly)
-            keeping.daily = try seconds("--keep-daily", keepDaily)
-            return keeping
-        }
-    }
-
     func run() async throws {
         // By default, malloc keeps freed frames in the arena of each thread that has used one, long after the daily copy.
         _ = mallopt(M_MMAP_THRESHOLD, 4 << 20)
         let cluster = try monctl.connection.clientConfiguration(as: "mon.")
-        let keeping = try keeping
+        let keeping = try RetentionPolicy(keep: keep, hourly: keepHourly, daily: keepDaily)
         let secret = try archiveKey.map { ArchiveKeys.Secret(contents: try FileBytes.read($0)) }
         let writer = try ArchiveWriter(
             path: archive, secret: secret, recipients: recipient.map(FileBytes.read))

@@ -35,10 +35,12 @@ enum ArchiveOptions {
     /// Returns the path and key of an archive, with which several threads can open it.
     static func location(_ path: String) throws -> ArchiveLocation { ArchiveLocation(path, try secret) }
 
-    private static var secret: ArchiveKeys.Secret? {
-        get throws {
-            try StoreSettings.shared.archiveKey.map { ArchiveKeys.Secret(contents: try FileBytes.read($0)) }
-        }
+    /// The contents of `--archive-key`.
+    static var secret: ArchiveKeys.Secret? { get throws { try keyFile.get() } }
+
+    /// The file is read only once, because it may be a pipe.
+    private static let keyFile = Result {
+        try StoreSettings.shared.archiveKey.map { ArchiveKeys.Secret(contents: try FileBytes.read($0)) }
     }
 
     /// The state of an archive at the time of `--at`, or its newest one.
@@ -76,17 +78,19 @@ enum ArchiveOptions {
         if typed != nil { throw ValidationError("--at cannot be combined with \(option)") }
     }
 
-    /// Returns the time that `--at` selects, or nil if the option is absent or the path is not an archive.
+    /// Returns the time that `--at` selects, or nil if the option is absent or the path is neither an archive nor a backup.
     static func time(in path: String) throws -> UTime? {
-        guard let typed, Archive.isArchive(path) else { return nil }
+        guard let typed else { return nil }
+        if BackupFile.isBackup(path) { return try SnapshotOptions.choose(from: path)?.snapshot.time }
+        guard Archive.isArchive(path) else { return nil }
         return try HistoryTime(typed)?.moment(beforeLast: archive(path).lastCommit?.time)
     }
 
-    /// Rejects `--at` for a store or a backup, which has only one state.
+    /// Rejects `--at` for a store, which has only one state.
     static func refuse(for path: String) throws {
         guard typed != nil else { return }
         throw ValidationError(
-            "--at requires an archive of 'monctl follow', and \(path) is not one; 'ask --at-paxos-version N' queries "
+            "--at requires an archive or a backup, and \(path) is neither; 'ask --at-paxos-version N' queries "
                 + "earlier states within a store's Paxos log")
     }
 }

@@ -16,12 +16,12 @@ struct StoreArgument: ParsableArguments {
     // `CephArguments` parses these two options, because they may appear anywhere. They are declared here for the help.
     @Option(
         help: ArgumentHelp(
-            "for an archive, the point in time to read: '2026-12-22 14:05', 'yesterday 18:00', 2h",
+            "for an archive or a backup, the point in time to read: '2026-12-22 14:05', 'yesterday 18:00', 2h",
             valueName: "time"))
     private var at: String?
     @Option(
         help: ArgumentHelp(
-            "a file with the passphrase or private key of an encrypted archive", valueName: "file"),
+            "a file with the passphrase or private key of an encrypted archive or backup", valueName: "file"),
         completion: .file())
     private var archiveKey: String?
 
@@ -48,12 +48,28 @@ struct StoreArgument: ParsableArguments {
     /// Whether the path is an archive of `monctl follow`.
     var isArchive: Bool { Archive.isArchive(path) }
 
-    /// Opens a snapshot of the store, or the archive's state at `--at`. No file is modified.
+    /// Opens a snapshot of the store, or the state of an archive or a backup at `--at`. No file is modified.
     func openForReading() throws -> any KeyValueReader {
-        if isArchive { return try ArchiveOptions.open(path) }
+        if isBackup { return try state(at: nil) }
         try ArchiveOptions.refuse(for: path)
-        return try isBackup
-            ? RecoveryContext.standard.openBackup(path) : SnapshotStore(path: directory.database)
+        return try SnapshotStore(path: directory.database)
+    }
+
+    /// The state of an archive or a backup at a time as the user typed it; nil stands for `--at`.
+    func state(at time: String?) throws -> any KeyValueReader {
+        try isArchive ? ArchiveOptions.open(path, at: time) : SnapshotOptions.open(path, at: time)
+    }
+
+    /// Like ``openForReading()``, and also finds the unobserved time in which `--at` lies.
+    func openWithUnobservedTime() throws -> (store: any KeyValueReader, unobserved: UnobservedTime?) {
+        if isArchive {
+            let state = try ArchiveOptions.state(of: path).state
+            return (state.store, state.unobserved)
+        }
+        let choice = try isBackup ? SnapshotOptions.choose(from: path) : nil
+        return (
+            try openForReading(), choice.flatMap { UnobservedTime(from: $0.snapshot.time, to: $0.requested) }
+        )
     }
 
     /// The release whose encodings the cluster's monitors write.
@@ -69,7 +85,8 @@ struct StoreArgument: ParsableArguments {
     func openSalvaging(_ scratch: ScratchDirectory) throws -> (
         store: any KeyValueReader, warning: String?
     ) {
-        if isBackup { return (try openForReading(), nil) }
+        if isArchive { return (try openForReading(), nil) }
+        if isBackup { return (try SnapshotOptions.open(path, salvaging: true), nil) }
         let directory = try directory
         do {
             let store = try openForReading()
@@ -104,7 +121,7 @@ struct StoreArgument: ParsableArguments {
     func filesAndSizes() throws -> [(name: String, size: UInt64)] {
         guard isBackup else { return try Self.filesAndSizes(of: directory.database) }
         if isArchive { return try Self.filesAndSizes(of: path) }
-        return [(path, UInt64(try BackupStore(path: path).size))]
+        return [(path, UInt64(try FileStatus(of: path).size))]
     }
 
     /// The size of all files of the database.

@@ -147,6 +147,8 @@ extension Archive {
         let segment: SegmentName
         /// Why the cluster may have been in a different state at the requested time; nil if this state is exact.
         package let warning: String?
+        /// The unobserved time in which the requested time lies. The state's quorum and health are then only the last known.
+        package let unobserved: UnobservedTime?
     }
 
     /// The state at a time, or the newest one. If corruption hides that state, the result is the last intact state before
@@ -199,7 +201,12 @@ extension Archive {
                 + "using the last intact state"
         }
         let store = try segment.store(upTo: { $0.version <= mark.version })
-        return State(store: store, mark: mark, segment: segment.name, warning: warning)
+        var unobserved: UnobservedTime?
+        if let time, time > mark.time {
+            unobserved = UnobservedTime(from: mark.time, to: (following ?? next)?.time ?? time)
+        }
+        return State(
+            store: store, mark: mark, segment: segment.name, warning: warning, unobserved: unobserved)
     }
 
     /// The last commit of the newest readable segment; nil if there is none.

@@ -56,8 +56,12 @@ extension Archive {
         let advice =
             segments.contains(name)
             ? "move the file away; 'monctl follow' extracts the events again" : Self.restoreAdvice
-        _ = try unlessCorrupt(EventsFile(name, keys)) {
-            findings.append(Finding(.error, name.text + SegmentName.eventsSuffix, $0, fix: .advice(advice)))
+        func report(_ corruption: String) {
+            findings.append(
+                Finding(.error, name.text + SegmentName.eventsSuffix, corruption, fix: .advice(advice)))
+        }
+        if let corruption = try unlessCorrupt(EventsFile(name, keys), report: report)??.corruption {
+            report(corruption)
         }
         return findings
     }

@@ -27,6 +27,30 @@ package final class ArchivedStore {
             .sorted { $0.key.lexicographicallyPrecedes($1.key) }
     }
 
+    /// The store without the keys whose values are in corrupt parts, and the ranges of those keys.
+    /// - Parameter corrupt: the reason for each such part, by its index.
+    func leavingOut(_ corrupt: [Int: String]) -> (store: ArchivedStore, gaps: [StoreSource.Gap]) {
+        guard !corrupt.isEmpty else { return (self, []) }
+        var locations: [[UInt8]: Location] = [:]
+        var gaps: [StoreSource.Gap] = []
+        var lastIntact: StoreKey?
+        var openReason: String?
+        for (combined, location) in entries {
+            if let reason = corrupt[Int(location.part)] {
+                openReason = reason
+                continue
+            }
+            let key = combined.withUnsafeBytes { StoreKey(combined: $0) }
+            if let reason = openReason.take() {
+                gaps.append(.init(reason: reason, after: lastIntact, before: key))
+            }
+            lastIntact = key
+            locations[combined] = location
+        }
+        if let openReason { gaps.append(.init(reason: openReason, after: lastIntact, before: nil)) }
+        return (ArchivedStore(contents, locations), gaps)
+    }
+
     private func value(at location: Location) throws -> ByteBuffer {
         let operations = try transaction(of: location).operations
         guard operations.indices.contains(Int(location.operation)),

@@ -6,6 +6,10 @@ import StoreAnalysis
 /// `zstd -dc < FILE | grep …` can search it.
 struct EventsFile {
     let events: [HistoryEvent]
+    /// The unobserved times, which thinning would hide. They are in a second frame, if there are any.
+    let unobserved: [UnobservedTime]
+    /// Why the second frame may be missing.
+    let corruption: String?
 
     /// - Returns: nil if the events have not been extracted yet.
     init?(_ name: SegmentName, _ keys: ArchiveKeys) throws {
@@ -15,6 +19,9 @@ struct EventsFile {
         }
         let text = try file.content(of: frame).cephText
         events = text.split(separator: "\n").compactMap { HistoryEvent(line: String($0)) }
+        let pauses = try file.frames.dropFirst().first.map(file.content)?.cephText ?? ""
+        unobserved = pauses.split(separator: "\n").compactMap(UnobservedTime.init)
+        corruption = file.corruption?.description
     }
 
     /// Extracts and writes the events of a complete segment.
@@ -27,7 +34,10 @@ struct EventsFile {
         let unfinished = segment.name.eventsPath + ".part"
         let file = try AppendedFile(unfinished, isTemporary: true)
         let key = segment.parts.map(\.header.key).max() ?? 0
-        try file.append(NewFrame(.events, ByteBuffer(cephText: text), level: 9, keys, key).bytes)
+        let pauses = try segment.unobservedTimes().map { $0.line + "\n" }.joined()
+        for lines in pauses.isEmpty ? [text] : [text, pauses] {
+            try file.append(NewFrame(.events, ByteBuffer(cephText: lines), level: 9, keys, key).bytes)
+        }
         try file.move(to: segment.name.eventsPath)
         try segment.name.syncDirectory()
     }

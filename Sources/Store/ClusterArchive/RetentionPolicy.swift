@@ -3,7 +3,7 @@ import MonitorStore
 import StoreAnalysis
 import SystemSupport
 
-/// The ages, in seconds, up to which an archive keeps states. Events are kept forever.
+/// The ages, in seconds, up to which an archive keeps states, or a backup its snapshots. Events are kept forever.
 package struct RetentionPolicy: Equatable, Sendable {
     /// Every state is kept up to this age.
     package var all: UInt32 = 7 * 86400
@@ -14,15 +14,41 @@ package struct RetentionPolicy: Equatable, Sendable {
 
     package init() {}
 
-    private enum Resolution { case all, hourly, daily, nothing }
+    enum Resolution {
+        case all, hourly, daily, nothing
 
-    private func resolution(atAge age: UInt32) -> Resolution {
+        /// Whether one state may stand for the states of both times.
+        func merges(_ one: UTime, with other: UTime) -> Bool {
+            switch self {
+            case .all: false
+            case .hourly: one.seconds / 3600 == other.seconds / 3600
+            case .daily: one.seconds / 86400 == other.seconds / 86400
+            case .nothing: true
+            }
+        }
+    }
+
+    func resolution(atAge age: UInt32) -> Resolution {
         age <= all
             ? .all : age <= max(all, hourly) ? .hourly : age <= max(all, hourly, daily) ? .daily : .nothing
     }
 
-    /// A segment normally covers a day. A longer one means downtime or a clock jump, and ages the others by this much only.
-    private static let longestSegment: UInt32 = 2 * 86400
+    /// Counts the age of a full copy, by going back from each copy to the one before it.
+    struct Age {
+        /// Copies are normally at most a day apart. A longer step means downtime or a clock jump, and counts this much only.
+        private static let longestStep: UInt32 = 2 * 86400
+
+        private(set) var seconds: UInt32 = 0
+        private var time: UInt32
+
+        init(at now: UTime) { time = now.seconds }
+
+        mutating func goBack(to earlier: UTime) {
+            let step = min(time - min(earlier.seconds, time), Self.longestStep)
+            seconds = UInt32(clamping: UInt64(seconds) + UInt64(step))
+            time = earlier.seconds
+        }
+    }
 
     /// Extracts the events of complete segments, and thins out old segments. A writer may continue meanwhile, because it
     /// only touches the newest segment.
@@ -54,14 +80,13 @@ package struct RetentionPolicy: Equatable, Sendable {
     /// The segments before the newest readable one, oldest first, each with the time since it ended.
     private func ages(in archive: Archive, now: UTime) throws -> [(name: SegmentName, age: UInt32)] {
         var ages: [(name: SegmentName, age: UInt32)] = []
-        var (end, age): (UInt32, UInt32?) = (now.seconds, nil)
+        var age = Age(at: now)
+        var isNewest = true
         for name in archive.segments.reversed() {
-            guard let start = try archive.unlessCorrupt(archive.ends(of: name))?.first.time.seconds else {
-                continue
-            }
-            if let age { ages.append((name, age)) }
-            age = UInt32(clamping: UInt64(age ?? 0) + UInt64(min(end - min(start, end), Self.longestSegment)))
-            end = start
+            guard let start = try archive.unlessCorrupt(archive.ends(of: name))?.first.time else { continue }
+            if !isNewest { ages.append((name, age.seconds)) }
+            isNewest = false
+            age.goBack(to: start)
         }
         return ages.reversed()
     }
@@ -109,7 +134,7 @@ extension Segment {
         for part in parts where part.header.kind != .copy {
             for record in try part.frame.records(in: part.file) {
                 let isSameHour = hour.last.map {
-                    $0.entry.time.seconds / 3600 == record.entry.time.seconds / 3600
+                    RetentionPolicy.Resolution.hourly.merges($0.entry.time, with: record.entry.time)
                 }
                 if isSameHour == false || size >= FrameHeader.contentLimit { try flush() }
                 hour.append(record)

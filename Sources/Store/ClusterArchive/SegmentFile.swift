@@ -3,7 +3,7 @@ import MonitorStore
 import NIOCore
 import SystemSupport
 
-/// Reads the frames of a segment, or of its tail.
+/// Reads the frames of a segment, of its tail, or of a snapshot.
 final class SegmentFile {
     struct Frame {
         let header: FrameHeader
@@ -44,7 +44,7 @@ final class SegmentFile {
         return file
     }
 
-    private init(_ file: consuming OpenFile, _ keys: ArchiveKeys) {
+    init(_ file: consuming OpenFile, _ keys: ArchiveKeys) {
         path = file.path
         self.file = file
         self.keys = keys
@@ -63,6 +63,42 @@ final class SegmentFile {
                 return
             }
         }
+    }
+
+    /// Finds every frame with an intact header in a range of the file. Bodies are not verified.
+    /// - Returns: the start of each run of bytes that belongs to no such frame.
+    func scanPastCorruption(in range: Range<Int>) throws -> [Corruption] {
+        var skipped: [Corruption] = []
+        var offset = range.lowerBound
+        var isSkipping = false
+        while offset < range.upperBound {
+            do {
+                let frame = try frame(at: offset, total: range.upperBound)
+                frames.append(frame)
+                offset = frame.bodyOffset + Int(frame.header.bodySize)
+                isSkipping = false
+            } catch let error as BadFrame {
+                if !isSkipping {
+                    skipped.append(Corruption(path: path, offset: offset, reason: error.reason))
+                }
+                isSkipping = true
+                offset = try nextMagic(in: (offset + 1)..<range.upperBound)
+            }
+        }
+        return skipped
+    }
+
+    /// The offset of the first magic number of a frame in a range, or else the range's end.
+    private func nextMagic(in range: Range<Int>) throws -> Int {
+        let magic = withUnsafeBytes(of: FrameHeader.magic.littleEndian) { Array($0) }
+        let step = 64 << 10
+        for start in stride(from: range.lowerBound, to: range.upperBound, by: step) {
+            let block = try file.readBuffer(min(step + magic.count - 1, range.upperBound - start), at: start)
+            if let found = Array(block.readableBytesView).firstRange(of: magic) {
+                return start + found.lowerBound
+            }
+        }
+        return range.upperBound
     }
 
     private struct BadFrame: Error {
@@ -97,7 +133,7 @@ final class SegmentFile {
         return body
     }
 
-    private func verifiedBody(of frame: Frame) throws -> ByteBuffer {
+    func verifiedBody(of frame: Frame) throws -> ByteBuffer {
         do {
             return try body(of: frame)
         } catch let error as BadFrame {

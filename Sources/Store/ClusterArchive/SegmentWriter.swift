@@ -1,9 +1,6 @@
-import CephCluster
-import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
-import StoreAnalysis
 import SystemSupport
 
 /// Adds commits to a segment.
@@ -137,64 +134,31 @@ final class SegmentWriter {
 package final class SegmentBuilder {
     let name: SegmentName
     private let file: AppendedFile
-    private let time: UTime
-    private var waiting: [ArchivedRecord] = []
-    private var bytes = 0
-    /// The newest monmap in the copy.
-    private var monMap: (version: UInt64, value: ByteBuffer)?
-    /// The checksums of the Paxos values in the copy, by version.
-    private var checksums: [UInt64: UInt32] = [:]
-    private let keys: ArchiveKeys
-    private let key: UInt32
+    private let copy: CopyWriter
     private var isComplete = false
 
     /// - Parameter time: the time of the copy.
     init(_ name: SegmentName, time: UTime, _ keys: ArchiveKeys, _ key: UInt32) throws {
-        (self.name, self.time, self.keys, self.key) = (name, time, keys, key)
+        self.name = name
         file = try AppendedFile(name.unfinishedPath, isTemporary: true)
+        copy = CopyWriter(time: time, keys, key, frameSize: FrameHeader.contentLimit, write: file.append)
     }
 
     deinit { if !isComplete { try? FileSystem.remove(name.unfinishedPath) } }
 
     /// Adds a chunk of the copy.
-    package func append(_ transaction: StoreTransaction) throws {
-        for case .put(let key, let value) in transaction.operations {
-            guard let version = UInt64(key.key) else { continue }
-            if key.prefix == StorePrefix.paxos { checksums[version] = CRC32C.checksum(value, seed: 0) }
-            if key.prefix == StorePrefix.monMap, version > monMap?.version ?? 0 { monMap = (version, value) }
-        }
-        let record = ArchivedRecord(transaction, version: 0, time: time)
-        waiting.append(record)
-        bytes += record.bytes.readableBytes
-        if bytes >= FrameHeader.contentLimit { try flush() }
-    }
-
-    private func flush() throws {
-        guard !waiting.isEmpty else { return }
-        try file.append(NewFrame(.copy, waiting, level: 3, keys, key).bytes)
-        waiting = []
-        bytes = 0
-    }
+    package func append(_ transaction: StoreTransaction) throws { try copy.append(transaction) }
 
     /// The cluster's fsid; nil for a copy without a monmap.
-    var cluster: String? {
-        get throws { try monMap.map { "\(try MonMap.decode(from: $0.value).fsid)" } }
-    }
+    var cluster: String? { get throws { try copy.cluster } }
 
     /// Completes the copy, and renames the file to its final name.
     /// - Parameter version: the last Paxos version that the copy has.
     func finish(version: UInt64, time: UTime) throws -> ArchiveMark {
-        var end = StoreTransaction()
-        end.put(BackupFile.completed.prefix, BackupFile.completed.key, version: 1)
-        var record = ArchivedRecord(end, version: version, time: time)
-        record.entry.checksum = checksums[version] ?? 0
-        // The header of the last frame dates the copy, and the clock may have been corrected since the copy began.
-        for index in waiting.indices { waiting[index].entry.time = time }
-        waiting.append(record)
-        try flush()
+        let mark = try copy.finish(version: version, time: time)
         try file.move(to: name.path)
         isComplete = true
         try name.syncDirectory()
-        return ArchiveMark(version: version, time: time, checksum: record.entry.checksum)
+        return mark
     }
 }

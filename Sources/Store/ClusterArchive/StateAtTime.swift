@@ -7,19 +7,7 @@ extension Segment {
     /// The store after the last commit that `isWanted` accepts. All later commits must be rejected, and all
     /// earlier ones accepted.
     package func store(upTo isWanted: (RecordIndexEntry) -> Bool = { _ in true }) throws -> ArchivedStore {
-        var search = NewestValues()
-        // The newest write to a key wins, so records are visited from newest to oldest.
-        for (number, part) in parts.enumerated().reversed() {
-            let entries = try part.entries
-            var offset = part.header.contentSize
-            for entry in entries.reversed() {
-                offset -= UInt64(entry.size)
-                guard part.header.kind == .copy || isWanted(entry) else { continue }
-                search.visit(entry, part: number, offset: offset)
-            }
-        }
-        search.locations[BackupFile.completed.combined] = nil
-        return ArchivedStore(contents, search.locations.compactMapValues(\.self))
+        try contents.store(upTo: isWanted)
     }
 
     /// A store with every version of every service in the segment, including trimmed versions, and with the
@@ -32,6 +20,25 @@ extension Segment {
 
     /// The full copy with which the segment begins.
     func copy() throws -> ArchivedStore { try store(upTo: { _ in false }) }
+}
+
+extension PartContents {
+    /// The store after the full copy and the commits that `isWanted` accepts.
+    func store(upTo isWanted: (RecordIndexEntry) -> Bool = { _ in true }) throws -> ArchivedStore {
+        var search = NewestValues()
+        // The newest write to a key wins, so records are visited from newest to oldest.
+        for (number, part) in parts.enumerated().reversed() {
+            let entries = try part.entries
+            var offset = part.header.contentSize
+            for entry in entries.reversed() {
+                offset -= UInt64(entry.size)
+                guard part.header.kind == .copy || isWanted(entry) else { continue }
+                search.visit(entry, part: number, offset: offset)
+            }
+        }
+        search.locations[BackupFile.completed.combined] = nil
+        return ArchivedStore(self, search.locations.compactMapValues(\.self))
+    }
 }
 
 extension ArchivedStore {

@@ -34,7 +34,7 @@ struct OfflineEditTests {
         #expect(try hasLiveMonMap(backup))
     }
 
-    @Test func `a backup that the cluster does not continue is never rotated away`() throws {
+    @Test func `a backup that the cluster does not continue never expires`() throws {
         let (root, store) = (provider.cluster.directory.path, provider.cluster.dataDirectory())
         try provider.monctl("backup", "--to", "\(root)/older")
         try provider.monctl("config-key", "set", "disk", "key")
@@ -49,9 +49,10 @@ struct OfflineEditTests {
         try provider.monctl("backup", "--to", "\(root)/backup")
         try editMonMap()
         try provider.monctl("backup", "--to", "\(root)/backup")
-        #expect(
-            try Program.run(tool, ["\(root)/backup.earlier-1", "exists", "mon_config_key", "disk"]).status
-                == 0)
+        try provider.monctl(
+            "backup", "--to", "\(root)/backup", "--keep", "0s", "--keep-hourly", "0s", "--keep-daily", "0s")
+        let restored = try Program.run(tool, ["\(root)/backup", "undelete", "config-key", "disk"])
+        #expect(restored.text.contains("config-key set"), "\(restored.errorText)")
     }
 
     @Test(arguments: [false, true]) func `an archive gets the edit`(isRestarted: Bool) throws {

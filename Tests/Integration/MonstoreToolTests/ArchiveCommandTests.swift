@@ -125,7 +125,7 @@ import Testing
         let typo = try Tool.run(archive, "--at", "yesteryear", "ask", "osd", "tree")
         #expect(typo.status == 64 && typo.errorText.contains("'yesteryear'"))
         let store = try Tool.run("\(Fixtures.directory)/stores/small", "--at", "2h", "ask", "osd", "tree")
-        #expect(store.status == 64 && store.errorText.contains("is not one"))
+        #expect(store.status == 64 && store.errorText.contains("is neither"))
         let change = try Tool.run(archive, "rm", "osdmap", "1")
         #expect(change.status == 64 && change.errorText.contains("is an archive"))
     }

@@ -48,7 +48,7 @@ import Testing
         #expect(made.status == 0 && made.errorText.contains("mon.beta"), "\(made.errorText)")
     }
 
-    /// The small store as `monctl backup` writes it: one file, without the monitor's private keys and values.
+    /// The small store as a backup of version 1: one file, without the monitor's private keys and values.
     func backup(in directory: TemporaryDirectory) throws -> String {
         let path = "\(directory.path)/my backup"
         var copy = StoreTransaction()
@@ -59,9 +59,8 @@ import Testing
             }
             return true
         }
-        let writer = try BackupWriter(new: path)
-        try writer.append(copy)
-        try writer.finish()
+        copy.put(BackupFile.completed.prefix, BackupFile.completed.key, version: 1)
+        try Data(BackupFile.encode(copy).readableBytesView).write(to: URL(fileURLWithPath: path))
         return path
     }
 

@@ -154,19 +154,14 @@ import Testing
         #expect(try Archive(path: scratch.path).check().isEmpty)
     }
 
-    @Test func `Random faults in a backup give a past state or an error, and an update removes nothing`()
-        throws
-    {
+    @Test func `Random faults in a backup of version 1 give a past state or an error`() throws {
         try FileManager.default.createDirectory(atPath: scratch.path, withIntermediateDirectories: true)
         let path = "\(scratch.path)/backup"
         var cluster = RecordedCluster(seed: 2)
-        do {
-            let writer = try BackupWriter(new: path)
-            try writer.append(cluster.commit().transaction)
-            try writer.finish()
-            for _ in 0..<6 { try writer.append(cluster.commit().transaction) }
-        }
-        let intact = try read(path)
+        var records = try (0..<7).map { _ in try cluster.commit().transaction }
+        records[0].put(BackupFile.completed.prefix, BackupFile.completed.key, version: 1)
+        let encoded = records.map { Data(BackupFile.encode($0).readableBytesView) }
+        let intact = encoded.reduce(Data(), +)
         var random = SeededRandom(seed: 6)
         var opened = 0
         for round in 0..<Self.rounds {
@@ -177,23 +172,8 @@ import Testing
             opened += 1
             let version = Int(try backup.version("paxos", "last_committed") ?? 0)
             #expect(try backup.contents() == cluster.states[version - 1].contents, "round \(round)")
-            #expect(backup.warning != nil || data.count == backup.size, "round \(round)")
-            try BackupWriter(continuing: backup).finish()
-            #expect(try scratch.files(suffix: "").map(read).reduce(Data(), +) == data, "round \(round)")
+            #expect(backup.warning != nil || data == encoded[..<version].reduce(Data(), +), "round \(round)")
         }
         #expect(opened > Self.rounds / 10)
-    }
-
-    @Test func `Full backups to one file keep one previous generation`() throws {
-        try FileManager.default.createDirectory(atPath: scratch.path, withIntermediateDirectories: true)
-        let path = "\(scratch.path)/backup"
-        var cluster = RecordedCluster(seed: 3)
-        for _ in 0..<4 {
-            let writer = try BackupWriter(new: path)
-            try writer.append(cluster.commit().transaction)
-            try writer.finish()
-        }
-        #expect(try scratch.files(suffix: "") == [path, "\(path).previous"])
-        #expect(try BackupStore(path: "\(path).previous").version("paxos", "last_committed") == 3)
     }
 }

@@ -4,7 +4,7 @@ import MonitorStore
 
 /// An offline edit of the monmap is in no commit, so a copy that only appends commits would miss it.
 extension MonMap {
-    /// The newest monmap of a backup or an archive; nil if it has missed an earlier one, or has none.
+    /// The newest monmap of an archive; nil if it has missed an earlier one, or has none.
     package init?(ofCopy store: some KeyValueReader) throws {
         let epochs = try store.keys(of: StorePrefix.monMap).compactMap { UInt64($0) }.sorted()
         guard let first = epochs.first, let last = epochs.last, last - first == epochs.count - 1,

@@ -37,8 +37,9 @@ struct HostSearch {
             "\(root)/etc/ceph/*.keyring", "\(root)/etc/ceph/keyring", "\(root)/etc/pve/priv/*.keyring",
             "\(root)/var/snap/microceph/current/conf/*.keyring", "\(root)/var/lib/rook/*/*.keyring",
         ])
-        let files = Self.glob(["\(root)/root/*backup*", "\(root)/var/backups/*", "\(root)/backup/*"])
-        stores += files.filter(Self.hasStoreData)
+        let files = Self.glob(
+            ["root/*backup*", "var/backups/*", "backup/*", "var/lib/ceph-backup/*"].map { "\(root)/\($0)" })
+        stores += SnapshotSeries.newest(among: files.filter(Self.hasStoreData))
         stores += Self.glob(Self.archives.flatMap { ["\(root)/\($0)", "\(root)/\($0)/*"] }).filter(
             Archive.isArchive)
     }
@@ -61,7 +62,9 @@ struct HostSearch {
             self = HostSearch(root: path)
             // The directory may also hold several copies directly.
             let inside = Self.glob(["\(path)/*"])
-            stores += inside.filter { Self.hasStoreData($0) && !stores.contains($0) }
+            stores += SnapshotSeries.newest(among: inside.filter(Self.hasStoreData)).filter {
+                !stores.contains($0)
+            }
             add(osds: ["\(path)/*"])
         }
     }

@@ -35,7 +35,10 @@ package final class SourceOpener {
                 start: start, watching: watching)
         }
         if BackupFile.isFile(path) {
-            return try .open(name: name, backup: context.openBackup(path), start: start, watching: watching)
+            let backup = try context.openBackup(path)
+            return try .open(
+                name: name, backup: backup, files: backup.findings, gaps: backup.gaps,
+                mayBeOld: { _ in backup.mayHaveOldValues }, start: start, watching: watching)
         }
         return try .open(
             name: name, MonitorDirectory(path: path), start: start, watching: watching,

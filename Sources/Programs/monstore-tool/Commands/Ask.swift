@@ -33,7 +33,7 @@ struct Ask: ParsableCommand {
         if !request.hasTime, let time = try ArchiveOptions.time(in: store.path) {
             (request.now, request.hasTime) = (time, true)
         }
-        let snapshot = try store.openForReading()
+        let (snapshot, unobserved) = try store.openWithUnobservedTime()
         var source = snapshot
         if let version = request.version {
             let (past, unknown) = try PastStore.make(from: snapshot, at: version)
@@ -54,13 +54,17 @@ struct Ask: ParsableCommand {
         }
         if let format = request.format { arguments["format"] = .string(format) }
         if !request.hasTime, let last = StoreProfile(source).lastChange { printAge(last, at: request.now) }
-        guard let reply = monitor.answer(arguments) else {
+        guard var reply = monitor.answer(arguments) else {
             throw CommandError(
                 .again, "cannot run '\(arguments.prefix)': the store does not have the required state yet")
         }
         let unknown = monitor.unknownParts(of: arguments.prefix)
         if !unknown.isEmpty {
             Terminal.note("unknown without a running monitor: \(unknown.joined(separator: "; "))")
+        }
+        if let mark = UnobservedReply(unobserved, command: arguments.prefix) {
+            Terminal.note(mark.warning)
+            reply.output = mark.marked(json: reply.output)
         }
         try show(reply, isJSON: request.format?.hasPrefix("json") == true)
     }

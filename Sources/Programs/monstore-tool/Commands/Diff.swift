@@ -67,13 +67,14 @@ struct Diff: ParsableCommand {
         return try tree(new ?? 0, in: MapVersions(reader: store.openForReading()))
     }
 
-    /// Returns the map at a time in the archive; nil selects the newest.
+    /// Returns the map at a time in the archive or backup; nil selects the newest.
     private func tree(at time: String?) throws -> ValueTree {
-        guard store.isArchive else {
+        guard store.isBackup else {
             throw ValidationError(
-                "--from requires an archive, and \(store.path) is not one; pass two versions instead")
+                "--from requires an archive or a backup, and \(store.path) is neither; pass two versions instead"
+            )
         }
-        let reader = try ArchiveOptions.open(store.path, at: time)
+        let reader = try store.state(at: time)
         let service = map == "crushmap" ? "osdmap" : map
         return try tree(reader.version(.lastCommitted(service)) ?? 0, in: MapVersions(reader: reader))
     }

@@ -14,6 +14,7 @@ extension RecoveryContext {
         context.newEngine = StoreSettings.shared.engineOfNew
         context.openArchive = ArchiveOptions.archive
         context.archivedState = { try ArchiveOptions.open($0) }
+        context.backupOpener = { try SnapshotOptions.open($0, salvaging: true) }
         return context
     }
 }

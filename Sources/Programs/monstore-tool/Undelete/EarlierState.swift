@@ -1,22 +1,96 @@
+import ArgumentParser
+import ClusterArchive
 import ClusterRecovery
 import MonitorStore
 import StoreAnalysis
 import SystemSupport
 
-/// Opens the earlier state that `undelete --from` names.
-enum EarlierState {
-    /// - Parameters:
-    ///   - text: the path of a store or backup, or a time if `store` is an archive.
-    ///   - scratch: holds the salvaged copy of a corrupt store. It must outlive the reader.
-    /// - Returns: the store, and a warning if it is corrupt.
-    static func open(
-        _ text: String, of store: StoreArgument, _ scratch: ScratchDirectory
-    ) throws -> (store: any KeyValueReader, warning: String?) {
-        if store.isArchive, !FileSystem.exists(text), HistoryTime(text) != nil {
-            return (try ArchiveOptions.open(store.path, at: text), nil)
+/// The earlier states in which `undelete` looks for what the present one lacks.
+struct EarlierState {
+    /// The value of `--from`: the path of a store or backup, or a time if `store` is an archive or a backup.
+    let from: String?
+    let store: StoreArgument
+    /// Holds the salvaged copy of a corrupt store. It must outlive the results.
+    let scratch: ScratchDirectory
+
+    /// The comparison with one state, and the restorable items from all that were searched.
+    struct Found {
+        let lost: RestorableItems
+        var items: [RestorableItem]
+    }
+
+    /// Compares the present with the state that `--from` names. Without that option, it searches the backup's snapshots.
+    /// - Parameter words: select the items; all if there are none.
+    func find(_ words: [String], missingFrom now: any KeyValueReader) throws -> Found {
+        guard let from else { return try search(earlierSnapshots(), for: words, now) }
+        let lost = try compare(open(from), now)
+        var found = Found(lost: lost, items: lost.named(words))
+        guard found.items.isEmpty, words.count > 1, BackupFile.isBackup(from) else { return found }
+        // The object may have been deleted before the newest snapshot. A change is reverted only to the named state.
+        let earlier = try SnapshotSeries(from).earlier
+        if !earlier.isEmpty { found.items = try search(earlier, for: words, now) { !$0.isChanged }.items }
+        return found
+    }
+
+    private func earlierSnapshots() throws -> [SnapshotSeries.Snapshot] {
+        guard BackupFile.isBackup(store.path) else {
+            throw ValidationError("--from is required, unless PATH is a backup with earlier snapshots")
         }
+        let series = try SnapshotSeries(store.path)
+        let present = try SnapshotOptions.choose(from: store.path)?.snapshot.path ?? series.path
+        let earlier = series.snapshots.drop { $0.path != present }.dropFirst()
+        guard !earlier.isEmpty else {
+            throw ValidationError(
+                "there is no earlier snapshot next to \(store.path); pass an older state with --from")
+        }
+        return Array(earlier)
+    }
+
+    /// Takes each item from the newest snapshot in which it differs. A name is searched only until it is found.
+    private func search(
+        _ snapshots: [SnapshotSeries.Snapshot], for words: [String], _ now: any KeyValueReader,
+        where isWanted: (RestorableItem) -> Bool = { _ in true }
+    ) throws -> Found {
+        var found: Found?
+        for snapshot in snapshots {
+            guard let lost = compare(snapshot, now) else { continue }
+            let known = Set(found?.items.map(\.words) ?? [])
+            let new = lost.named(words).filter { isWanted($0) && !known.contains($0.words) }
+            found = Found(lost: lost, items: (found?.items ?? []) + new)
+            guard !new.isEmpty, !words.isEmpty, !Undelete.isList(words, matching: new) else { continue }
+            Terminal.note("using \(snapshot.path), the snapshot of \(snapshot.time.toTheSecond) UTC")
+            break
+        }
+        guard let found else { throw ToolError.corrupt("none of the earlier snapshots can be read") }
+        return found
+    }
+
+    /// - Returns: nil, after a note, for a snapshot that cannot be read. It must not hide the older ones.
+    private func compare(_ snapshot: SnapshotSeries.Snapshot, _ now: any KeyValueReader) -> RestorableItems? {
+        Terminal.hint("comparing with the snapshot of \(snapshot.time.toTheSecond) UTC")
+        do {
+            return try compare(SnapshotOptions.open(file: snapshot.path, salvaging: true), now)
+        } catch {
+            Terminal.note("skipping \(snapshot.path): \(error)")
+            return nil
+        }
+    }
+
+    private func compare(_ before: any KeyValueReader, _ now: any KeyValueReader) throws -> RestorableItems {
+        let lost = try RestorableItems(before: before, now: now)
+        for problem in lost.problems { Terminal.note(problem) }
+        return lost
+    }
+
+    private func open(_ text: String) throws -> any KeyValueReader {
+        if store.isBackup, !FileSystem.exists(text), HistoryTime(text) != nil {
+            return try store.state(at: text)
+        }
+        if BackupFile.isBackup(text) { return try SnapshotOptions.open(file: text, salvaging: true) }
         var old = StoreArgument()
         old.path = text
-        return try old.openSalvaging(scratch)
+        let (reader, warning) = try old.openSalvaging(scratch)
+        if let warning { Terminal.note(warning) }
+        return reader
     }
 }

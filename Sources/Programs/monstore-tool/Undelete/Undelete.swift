@@ -11,17 +11,19 @@ struct Undelete: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "undelete",
         abstract: "Lists what was deleted or changed, and prints the 'ceph' commands that restore it.",
-        usage: "monstore-tool PATH undelete [WHAT …] --from OLD [--run] [--yes]",
+        usage: "monstore-tool PATH undelete [WHAT …] [--from OLD] [--run] [--yes]",
         discussion: """
             PATH is the current state. OLD is an older store or backup of the same cluster; 'monctl backup' makes one from \
-            a running cluster. Without WHAT, this lists what can be restored:
+            a running cluster. If PATH is a backup, its earlier snapshots are searched by default. Without WHAT, this lists \
+            what can be restored:
 
+              monstore-tool BACKUP undelete
               monstore-tool PATH undelete --from backup
 
             With WHAT, it prints the commands. Paste them, or use --run, which first shows what 'plan' predicts \
             and verifies the cluster's fsid:
 
-              monstore-tool PATH undelete auth client.nova --from backup
+              monstore-tool BACKUP undelete auth client.nova
               monstore-tool PATH undelete config osd.1 debug_ms --from backup --run
               monstore-tool PATH undelete config-key x/y --from backup
               monstore-tool PATH undelete crush --from backup
@@ -35,9 +37,9 @@ struct Undelete: ParsableCommand {
     @OptionGroup var store: StoreArgument
     @Argument(help: "the object to restore, as the list names it") var what: [String] = []
     @Option(
-        help: ArgumentHelp("an older store or backup, or a time in the archive", valueName: "old"),
+        help: ArgumentHelp("an older store or backup, or a time in the archive or backup", valueName: "old"),
         completion: .file())
-    var from: String
+    var from: String?
     @Flag(name: .customLong("run"), help: "run the commands after a confirmation; stop at the first failure")
     var runsCommands = false
     @Flag(help: "with --run: skip the confirmation") var yes = false
@@ -56,14 +58,13 @@ struct Undelete: ParsableCommand {
     func run() throws {
         let scratch = ScratchDirectory.temporary()
         defer { withExtendedLifetime(scratch) {} }
-        let (before, oldWarning) = try EarlierState.open(from, of: store, scratch)
         let (now, warning) = try store.openSalvaging(scratch)
-        let lost = try RestorableItems(before: before, now: now)
-        for problem in [oldWarning, warning].compactMap(\.self) + lost.problems { Terminal.note(problem) }
-        let chosen = lost.named(what)
+        if let warning { Terminal.note(warning) }
+        let found = try EarlierState(from: from, store: store, scratch: scratch).find(what, missingFrom: now)
+        let lost = found.lost
+        let chosen = found.items
         guard !chosen.isEmpty || what.isEmpty else { throw noMatchError(lost) }
-        // A type without a name lists its objects, unless the type has a single unnamed object, such as `crush`.
-        let isList = what.count < 2 && chosen.contains { !$0.name.isEmpty }
+        let isList = Self.isList(what, matching: chosen)
         if runsCommands {
             guard !isList else {
                 throw ValidationError(
@@ -91,6 +92,11 @@ struct Undelete: ParsableCommand {
         if what.isEmpty { noteOtherChanges(lost.otherChanges) }
     }
 
+    /// A type without a name lists its objects, unless the type has a single unnamed object, such as `crush`.
+    static func isList(_ words: [String], matching items: [RestorableItem]) -> Bool {
+        words.count < 2 && items.contains { !$0.name.isEmpty }
+    }
+
     private func noteOtherChanges(_ changes: [String]) {
         guard !changes.isEmpty else { return }
         let more = changes.count > 20 ? ["… and \(changes.count - 20) more; see 'history'"] : []
@@ -108,7 +114,7 @@ struct Undelete: ParsableCommand {
         let near = lost.all.map(\.title).nearest(to: name).map { "; did you mean '\($0)'?" } ?? ""
         noteOtherChanges(lost.otherChanges.filter { what.count < 2 || $0.contains(what[1]) })
         return .notFound(
-            "nothing to restore: \(name) has no change that undelete can revert, or did not exist in \(from)\(near)"
+            "nothing to restore: \(name) has no change that undelete can revert, or did not exist in \(from ?? "any earlier snapshot")\(near)"
         )
     }
 

@@ -3,18 +3,19 @@ import MonitorStore
 import NIOCore
 import SystemSupport
 
-/// A complete store in one file, as `monctl backup` writes it.
+/// Recognizes backups, and encodes the records of which backups and archives consist.
 ///
-/// The file is a list of encoded transactions, which rebuild the store when they are applied in order: Ceph's
-/// trace format, so
-/// `replay-trace` reads it too. Each record has a checksum in its envelope, after the fields that Ceph knows. Later commits
-/// follow at the end, one record for each Paxos version. Every prefix of the file that contains the initial
-/// copy is therefore the store as it was at some version.
+/// A record is a transaction in Ceph's trace format, with a checksum in its envelope, after the fields that Ceph knows. A
+/// backup of version 1 is a plain list of records: a full copy, and then one record for each later Paxos version. A backup of
+/// version 2, a snapshot, has its records in compressed frames between two labels.
 package enum BackupFile {
     /// Precedes the checksum, so that records without a checksum can be recognized.
     private static let mark: UInt32 = 0x7362_636d
     static let headerSize = 6
     private static let tailSize = 8
+
+    /// The magic number of a snapshot's labels. RFC 8878 reserves it for skippable Zstandard frames.
+    package static let snapshotMagic: UInt32 = 0x184d_2a5c
 
     /// The key that marks the initial copy as complete. Monitors do not use this prefix.
     package static let completed = StoreKey("backup", "complete")
@@ -48,14 +49,18 @@ package enum BackupFile {
             .map { headerSize + Int($0) }
     }
 
-    /// Whether a file begins with a record of a backup.
+    /// Whether a file begins with a record, or begins or ends with the label of a snapshot.
     package static func isBackup(_ path: String) -> Bool {
-        guard isFile(path), let file = try? OpenFile(reading: path),
-            let header = try? file.readBuffer(headerSize, at: 0),
-            let size = size(ofRecord: header), size > headerSize + tailSize,
-            let tail = try? file.readBuffer(4, at: size - tailSize)
+        guard isFile(path), let file = try? OpenFile(reading: path), let total = try? file.status().size
         else { return false }
-        return tail.getInteger(at: 0, endianness: .little, as: UInt32.self) == mark
+        func integer(at offset: Int) -> UInt32? {
+            guard offset >= 0 else { return nil }
+            return try? file.readBuffer(4, at: offset).getInteger(at: 0, endianness: .little)
+        }
+        let lastLabel = total - Int(integer(at: total - 4) ?? 0)
+        if [integer(at: 0), integer(at: lastLabel)].contains(snapshotMagic) { return true }
+        guard let length = integer(at: 2), length > tailSize else { return false }
+        return integer(at: headerSize + Int(length) - tailSize) == mark
     }
 
     /// Whether a path can be a backup: a file, not a data directory.

@@ -66,12 +66,6 @@ package final class StoreLineage {
         return !isBehind && covers(other) ? .sameHistory : nil
     }
 
-    /// Whether one store continues another, without a recovery or an edit in between.
-    static func isOneHistory(_ newer: StoreSource, after older: StoreSource) -> Bool {
-        let lineages = [newer, older].map { StoreLineage($0, StoreProfile($0)) }
-        return lineages[0].succession(after: lineages[1]) != nil
-    }
-
     // MARK: The Paxos log
 
     /// The oldest version at which two Paxos logs differ. They differ only after a split brain.

@@ -26,13 +26,16 @@ extension StoreSource {
     }
 
     /// Checks and opens a backup, or a state of an archive.
-    /// - Parameter files: the findings about the archive's files. They do not concern a state that can be read.
+    /// - Parameters:
+    ///   - files: the findings about the files. They do not concern what can be read.
+    ///   - gaps: the parts of a corrupt snapshot that are left out.
     package static func open(
-        name: String, backup: any KeyValueReader, files: [Finding] = [], start: @escaping StoreChecker.Start,
+        name: String, backup: any KeyValueReader, files: [Finding] = [], gaps: [Gap] = [],
+        mayBeOld: @escaping (StoreKey) -> Bool = { _ in false }, start: @escaping StoreChecker.Start,
         watching: Watching
     ) throws -> StoreSource {
         let report = try StoreChecker.check(watching(backup), start: start).ofBackup
-        let source = try StoreSource(name: name, backup, report: report)
+        let source = try StoreSource(name: name, backup, report: report, gaps: gaps, mayBeOld: mayBeOld)
         source.report = CheckReport(files, with: report)
         return source
     }

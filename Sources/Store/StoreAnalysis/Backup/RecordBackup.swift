@@ -3,21 +3,19 @@ import MonitorStore
 import NIOCore
 import SystemSupport
 
-/// Reads a backup as a store. Only the keys and the locations of their values are held in memory.
-package final class BackupStore {
+/// Reads a backup of version 1 as a store. Only the keys and the locations of their values are held in memory.
+package final class RecordBackup {
     private struct Location {
         let offset: Int
         let size: Int
         let operation: Int
     }
 
-    package let path: String
+    private let path: String
     /// The size of the complete records. An interrupted append may have left a partial record after them.
-    package let size: Int
+    private let size: Int
     /// The size of the file, including any bytes after the last complete record.
-    let fileSize: Int
-    /// The size of the full copy with which the file begins.
-    private let copySize: Int
+    private let fileSize: Int
     private let file: OpenFile
     private var entries: [(key: [UInt8], location: Location)] = []
     /// The last record that was read, cached because adjacent keys are usually in the same record.
@@ -28,7 +26,9 @@ package final class BackupStore {
         guard let status = try? file.status(), status.isRegularFile else {
             throw StoreError(.notAStore, "\(path) is not a backup of a monitor's store")
         }
-        (size, copySize, entries) = try Self.index(file, total: status.size)
+        let index = try Self.index(file, total: status.size)
+        size = index.size
+        entries = index.entries
         self.path = path
         self.file = file
         fileSize = status.size
@@ -40,21 +40,6 @@ package final class BackupStore {
         guard size < fileSize else { return nil }
         return
             "\(path): the last \(fileSize - size) bytes are incomplete or corrupt; using the state before byte \(size)"
-    }
-
-    /// Whether appending is better than a new full copy. This keeps the file within a few times the size of the store.
-    package var isWorthContinuing: Bool { size - copySize < max(copySize, 64 << 20) }
-
-    /// Copies the bytes after the last complete record to a new file.
-    func saveUnreadBytes(to target: String) throws {
-        try translated {
-            let copy = try OpenFile(creating: target, mode: 0o600)
-            for offset in stride(from: size, to: fileSize, by: Self.blockSize) {
-                let block = try file.readBuffer(min(Self.blockSize, fileSize - offset), at: offset)
-                try copy.write(block.readableBytesView)
-            }
-            try copy.sync()
-        }
     }
 
     private static let blockSize = 1 << 20
@@ -70,9 +55,9 @@ package final class BackupStore {
 
     private static func index(
         _ file: borrowing OpenFile, total: Int
-    ) throws -> (size: Int, copySize: Int, entries: [(key: [UInt8], location: Location)]) {
+    ) throws -> (size: Int, entries: [(key: [UInt8], location: Location)]) {
         var locations: [StoreKey: Location] = [:]
-        var (offset, copySize) = (0, 0)
+        var offset = 0
         while offset < total {
             guard total - offset >= BackupFile.headerSize,
                 let size = BackupFile.size(ofRecord: try file.readBuffer(BackupFile.headerSize, at: offset)),
@@ -101,14 +86,13 @@ package final class BackupStore {
                 }
             }
             offset += size
-            if copySize == 0, locations[BackupFile.completed] != nil { copySize = offset }
         }
         guard locations.removeValue(forKey: BackupFile.completed) != nil else {
             throw StoreError(.notAStore, "\(file.path) is not a complete backup of a monitor's store")
         }
         let entries = locations.map { (key: $0.key.combined, location: $0.value) }
             .sorted { $0.key.lexicographicallyPrecedes($1.key) }
-        return (offset, copySize, entries)
+        return (offset, entries)
     }
 
     private func value(at location: Location) throws -> ByteBuffer {
@@ -131,7 +115,7 @@ package final class BackupStore {
     }
 }
 
-extension BackupStore: SortedEntries {
+extension RecordBackup: SortedEntries {
     package var entryCount: Int { entries.count }
     package func entryKey(at index: Int) -> [UInt8] { entries[index].key }
     package func entryValue(at index: Int) throws -> ByteBuffer { try value(at: entries[index].location) }

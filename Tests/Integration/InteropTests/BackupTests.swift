@@ -1,0 +1,82 @@
+import Foundation
+import TestSupport
+import Testing
+
+/// `monctl backup` with Ceph's monitor, as an operator runs it.
+@Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
+struct BackupTests {
+    /// Runs a script in the cluster's directory, and requires that it succeeds.
+    @discardableResult
+    private func run(
+        _ script: String, on cluster: OwnCluster, sourceLocation: SourceLocation = #_sourceLocation
+    )
+        throws -> String
+    {
+        let programs = URL(fileURLWithPath: Program.built("monctl")).deletingLastPathComponent().path
+        defer { withExtendedLifetime(cluster) {} }
+        let result = try Program.run(
+            "bash", ["-exo", "pipefail", "-c", "cd \"$0\"\n\(script)", cluster.directory.path],
+            environment: ["PATH": "\(programs):/usr/bin:/bin", "CEPH_CONF": cluster.configuration], limit: 300
+        )
+        try #require(
+            result.status == 0, "\(result.text)\n\(result.errorText)", sourceLocation: sourceLocation)
+        return result.text
+    }
+
+    @Test func `A key is restored from the backup file five runs after its deletion`() throws {
+        let provider = try SyncProvider(options: "")
+        try run(
+            """
+            echo 'correct horse' > passphrase
+            backup() { monctl backup --to backup --archive-key passphrase --quiet; }
+            monctl auth get-or-create client.nova mon 'allow r' > before
+            backup; time=$(date -u '+%F %T UTC'); sleep 1
+            monctl auth rm client.nova
+            for run in 1 2 3 4 5; do [[ -z $(backup) ]]; done
+            tool() { monstore-tool backup "$@" --archive-key passphrase; }
+            tool ask --at "$time" auth ls | grep client.nova
+            tool undelete | grep 'auth client.nova  *gone'
+            tool undelete auth client.nova --from "$time" | grep 'auth import'
+            tool undelete auth client.nova --from backup | grep 'auth import'
+            tool undelete auth client.nova --run --yes
+            monctl auth get-or-create client.nova | cmp before
+            """, on: provider.cluster)
+    }
+
+    @Test func `A link is followed, and a pipe gets a snapshot and nothing else`() throws {
+        let provider = try SyncProvider(options: "")
+        try run(
+            """
+            mkdir disk; ln -s disk/backup link
+            monctl backup --to link; monctl config-key set later yes
+            monctl backup --to link -f json --metrics-file metrics | jq -e '.earlier | length == 1'
+            test -L link; grep '^ceph_backup_last_success_timestamp_seconds{' metrics
+            monctl backup --to - -f json | cat > piped; test ! -e ./-
+            mkfifo fifo; cat fifo > from-fifo & monctl backup --to fifo; wait; test -p fifo
+            ln -s /proc/self/fd/1 stdout; monctl backup --to stdout > redirected; test -L stdout
+            for file in disk/backup piped from-fifo redirected; do
+                monstore-tool $file ask config-key get later 2> notes | grep yes
+                if grep corrupt notes; then exit 1; fi
+            done
+            """, on: provider.cluster)
+    }
+
+    @Test func `A monitor that has fallen out of the quorum does not provide the backup`() throws {
+        let cluster = try OwnCluster(
+            ["a", "b", "c"], originals: ["a", "b", "c"], engine: "rocksdb",
+            options: "ms_mon_cluster_mode = crc")
+        try cluster.waitForQuorum()
+        cluster.stop("a")
+        let stopped = Date()
+        // Without a common mode, mon.a cannot reach the others, but a backup reaches all three.
+        try cluster.start("a", "--ms-mon-cluster-mode=secure")
+        try cluster.waitForQuorum(of: ["b", "c"])
+        try run("monctl config-key set later yes", on: cluster)
+        Thread.sleep(until: stopped + 17)
+        try run(
+            """
+            monctl backup --to backup --allow-unencrypted 2>&1 | grep 'outdated store'
+            monstore-tool backup ask config-key get later | grep yes
+            """, on: cluster)
+    }
+}
