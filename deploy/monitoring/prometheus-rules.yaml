@@ -67,3 +67,22 @@ groups:
         annotations:
           summary: A scrub found that the monitors' stores differ
           description: If a majority agrees, the other monitors repair themselves. Otherwise see ceph health detail.
+  # For `monctl follow --listen`, add a job with the name ceph-follow. For backups, see docs/operating/backup.md.
+  - name: ceph-mon-backups
+    rules:
+      - alert: CephBackupTooOld
+        expr: >-
+          time() - (last_over_time(ceph_backup_last_success_timestamp_seconds[1d])
+          or kube_cronjob_status_last_successful_time{cronjob="ceph-backup"}
+          or kube_cronjob_created{cronjob="ceph-backup"}) > 3 * 3600
+        labels: {severity: warning}
+        annotations:
+          summary: No backup of the Ceph monitors has succeeded for {{ $value | humanizeDuration }}
+          description: Read the log of ceph-backup.service, or of the last job of the CronJob ceph-backup.
+      - alert: CephFollowerDown
+        expr: up{job="ceph-follow"} == 0 or ceph_follow_monitor_answers == 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: The follower at {{ $labels.instance }} is down or reaches no monitor
+          description: The archive records nothing, and the monitors keep only their last few hundred commits. Read the follower's log.

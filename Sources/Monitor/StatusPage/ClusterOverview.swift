@@ -25,6 +25,8 @@ package struct ClusterOverview {
     package var storeBytes: UInt64 = 0
     /// The archived moment shown; nil for the current state of a monitor or store.
     package var moment: PictureMoment?
+    /// The unobserved time in which the moment shown lies, in seconds since 1970. Quorum and health are then unknown.
+    package var unobservedNow: ClosedRange<Double>?
 
     /// - Parameters:
     ///   - osds: the picture of the current OSD map; nil to build it here.
@@ -54,6 +56,9 @@ package struct ClusterOverview {
             dumpHealth(to: &page)
             dumpMonitors(to: &page)
             page.unquoted("events", events.text)
+            page.array("unobserved") { list in for time in events.unobserved { list.timeRange("time", time) }
+            }
+            if let unobservedNow { page.timeRange("unobservedNow", unobservedNow) }
             page.array("commits") { list in for sample in commits { sample.dump(to: &list) } }
             dumpPlacementGroups(to: &page)
             dumpPools(to: &page)
@@ -65,7 +70,7 @@ package struct ClusterOverview {
     private func dumpHealth(to page: inout CephFormatter) {
         let report = monitor.services.health.report
         page.object("health") { health in
-            health.stream("status", report.status)
+            health.string("status", unobservedNow == nil ? "\(report.status)" : "unknown")
             health.array("checks") { list in
                 for (code, check) in report.checks.checks where !report.mutes.contains(code) {
                     list.object("check") {

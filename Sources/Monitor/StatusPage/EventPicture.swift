@@ -10,7 +10,11 @@ package struct EventPicture {
     package let version: UInt64
     let text: String
 
+    /// The times for which nothing shows a quorum, in seconds since 1970.
+    let unobserved: [ClosedRange<Double>]
+
     private let lines: [LogEntry]
+    private var evidence = QuorumEvidence()
 
     /// The maximum number of events; older events are dropped.
     private static let most = 500
@@ -20,7 +24,14 @@ package struct EventPicture {
     package init(_ log: LogService, after earlier: EventPicture? = nil) {
         version = log.lastCommitted
         let known = earlier.flatMap { $0.version <= log.lastCommitted ? $0 : nil }
-        let new = ((try? log.lines(after: known?.version ?? 0)) ?? []).filter(Self.isShown)
+        let all = (try? log.lines(after: known?.version ?? 0)) ?? []
+        let new = all.filter(Self.isShown)
+        let versions = (try? log.versions(after: known?.version ?? 0)) ?? []
+        // Lines outlive their versions. Only their order then shows when they were committed.
+        let inVersions = versions.joined().count { $0.channel == LogChannel.cluster }
+        evidence = known?.evidence ?? QuorumEvidence()
+        for commit in all.dropLast(inVersions).map({ [$0] }) + versions { evidence.add(commit) }
+        unobserved = evidence.unobserved
         // Lines from peons arrive late, so sort by time.
         let lines = Array(((known?.lines ?? []) + new).sorted { $0.stamp < $1.stamp }.suffix(Self.most))
         self.lines = lines
@@ -28,8 +39,13 @@ package struct EventPicture {
     }
 
     /// Creates the picture from an archive's events, oldest first.
-    package init(described events: some Sequence<(time: Double, level: String, text: String)>) {
-        (version, lines) = (0, [])
+    package init(
+        described events: some Sequence<(time: Double, level: String, text: String)>,
+        unobserved: [ClosedRange<Double>]
+    ) {
+        version = 0
+        lines = []
+        self.unobserved = unobserved
         text = Self.text(events.suffix(Self.most))
     }
 
@@ -51,6 +67,16 @@ package struct EventPicture {
         guard line.name.type == .mon else { return false }
         return line.message.hasPrefix("mon.") || line.message.hasPrefix("Health check")
             || line.message.hasPrefix("Cluster is now healthy")
+    }
+}
+
+extension CephFormatter {
+    /// Writes a range of seconds since 1970.
+    package mutating func timeRange(_ name: String, _ range: ClosedRange<Double>) {
+        object(name) {
+            $0.float("from", range.lowerBound)
+            $0.float("to", range.upperBound)
+        }
     }
 }
 

@@ -49,6 +49,8 @@ struct AlertState: Codable, Equatable, Sendable {
         var cause: Cause?
         /// The earliest time to send the notification. The delay lets the audit log name the cause.
         var due: Double
+        /// How often the webhook has rejected the notification; nil for never.
+        var rejections: Int?
     }
 
     /// The length of the queue for an unreachable webhook. Beyond it, the oldest notifications are dropped.
@@ -161,9 +163,22 @@ struct AlertState: Codable, Equatable, Sendable {
     // MARK: Delivery
 
     /// The next notification to send; nil if none is due.
-    func next(at now: Double) -> Notice? { waiting.first.flatMap { $0.due <= now ? $0 : nil } }
+    func next(at now: Double) -> Notice? {
+        waiting.first { $0.rejections == nil || $0.due <= now }.flatMap { $0.due <= now ? $0 : nil }
+    }
 
     mutating func sent(_ notice: Notice) {
-        if let index = waiting.firstIndex(of: notice) { waiting.remove(at: index) }
+        guard let index = waiting.firstIndex(of: notice) else { return }
+        // A rejected start or end of this condition is now outdated, and would arrive out of order.
+        let earlier = waiting[..<index].filter { $0.state == .happened || $0.alert.id != notice.alert.id }
+        waiting = earlier + waiting[(index + 1)...]
+    }
+
+    /// Postpones a notification, for longer each time, up to about an hour and a half.
+    mutating func rejected(_ notice: Notice, at now: Double) {
+        guard let index = waiting.firstIndex(of: notice) else { return }
+        let count = max(0, min(notice.rejections ?? 0, 10))
+        waiting[index].rejections = count + 1
+        waiting[index].due = now + Double(5 << count)
     }
 }

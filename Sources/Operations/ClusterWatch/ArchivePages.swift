@@ -86,6 +86,6 @@ final class ArchivePages: Sendable {
         let newest = live.map { max($0.current.time, .now).seconds1970 } ?? timeline.end
         let from = request.time("from") ?? timeline.begin ?? newest - 3600
         let to = request.time("to") ?? newest
-        return timeline.json(from: min(from, to - 1), to: to, newest: newest)
+        return timeline.json(from: min(from, to - 1), to: to, newest: newest, silentUntil: live?.silentUntil)
     }
 }

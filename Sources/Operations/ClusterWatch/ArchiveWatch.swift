@@ -81,6 +81,7 @@ package final class ArchiveWatch: Sendable {
     package func received(_ commits: [Commit]) {
         follower.received(commits)
         guard !commits.isEmpty else { return }
+        pages.timeline.withLockedValue { for commit in commits { $0.observed.add(commitAt: commit.time) } }
         let size = commits.reduce(0) { $0 + Int(clamping: $1.transaction.byteCount) }
         let isQueued = waiting.withLockedValue { waiting in
             guard waiting < Self.maxQueuedBytes else { return false }
@@ -120,7 +121,8 @@ package final class ArchiveWatch: Sendable {
             let text = FollowMetrics.text(
                 follower.current, hasRecentReply: follower.hasRecentReply,
                 alerts: alerts.withLockedValue { $0 },
-                health: pages.timeline.withLockedValue { $0.status(at: .infinity) },
+                health: follower.outage == nil
+                    ? pages.timeline.withLockedValue { $0.status(at: .infinity) } : nil,
                 size: Archive.size(of: settings.archive.path))
             return web.makeSucceededFuture(WebResponse(text))
         case "/healthz": return web.makeSucceededFuture(WebResponse("ok\n"))
@@ -142,7 +144,8 @@ package final class ArchiveWatch: Sendable {
 
     private static let maxRetryDelay: Int64 = 300
 
-    /// Sends the queued notifications in order. After a failure it retries with exponential backoff.
+    /// Sends the queued notifications in order. After a failure it retries with exponential backoff. A notification that
+    /// the webhook rejects is retried on its own, so that it does not hold up the others.
     private func sendNext(to webhook: Webhook, after pause: TimeAmount, failures: Int) {
         sending.scheduleTask(in: pause) { [self] in
             var failures = failures
@@ -152,6 +155,13 @@ package final class ArchiveWatch: Sendable {
                     alerts.withLockedValue { $0.sent(notice) }
                     if failures > 0 { log("the webhook accepts alerts again") }
                     failures = 0
+                } catch let error as WebhookError where error.isRejection {
+                    if notice.rejections == nil {
+                        log(
+                            "the webhook rejected the alert \(notice.alert.kind.rawValue): \(error); retrying it later"
+                        )
+                    }
+                    alerts.withLockedValue { $0.rejected(notice, at: UTime.now.seconds1970) }
                 } catch {
                     if failures == 0 { log("cannot deliver an alert to the webhook: \(error); retrying") }
                     failures += 1

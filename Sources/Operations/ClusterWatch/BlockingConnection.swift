@@ -15,10 +15,11 @@ final class BlockingConnection {
     private var context: OpaquePointer?
     private var session: OpaquePointer?
 
-    init(_ host: String, _ port: UInt16, within limit: Duration) throws {
+    /// - Parameter addresses: the addresses to try in turn; nil looks the host up.
+    init(_ host: String, _ port: UInt16, within limit: Duration, addresses: [String]? = nil) throws {
         self.host = host
         deadline = .now + limit
-        try connect(port)
+        try connect(to: addresses ?? NameService.system.addresses(of: host), port)
     }
 
     deinit {
@@ -30,35 +31,45 @@ final class BlockingConnection {
         if socket >= 0 { close(socket) }
     }
 
-    private func connect(_ port: UInt16) throws {
+    private func connect(to addresses: [String], _ port: UInt16) throws {
         var reason = "\(host) has no address"
-        for text in NameService.system.addresses(of: host) {
+        for (index, text) in addresses.enumerated() {
             guard let address = try? NIOCore.SocketAddress(ipAddress: text, port: Int(port)) else { continue }
-            socket = Glibc.socket(
-                address.protocol.rawValue,
-                Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue | SOCK_NONBLOCK.rawValue), 0)
-            guard socket >= 0 else { continue }
-            var failure = address.withSockAddr { Glibc.connect(socket, $0, socklen_t($1)) == 0 ? 0 : errno }
+            // A host that is off never replies, so each address gets only its share of the time that is left.
+            let share = (deadline - .now) / (addresses.count - index)
+            let failure = connect(to: address, until: .now + share)
             if failure == 0 { return }
-            if failure == EINPROGRESS {
-                try wait(for: POLLOUT)
-                var size = socklen_t(MemoryLayout<Int32>.size)
-                getsockopt(socket, SOL_SOCKET, SO_ERROR, &failure, &size)
-                if failure == 0 { return }
-            }
             reason = "\(host):\(port): \(String(cString: strerror(failure)))"
-            close(socket)
+            if socket >= 0 { close(socket) }
             socket = -1
         }
         throw WebhookError(reason)
     }
 
+    /// - Returns: 0, or an error number.
+    private func connect(to address: NIOCore.SocketAddress, until limit: ContinuousClock.Instant) -> Int32 {
+        socket = Glibc.socket(
+            address.protocol.rawValue,
+            Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue | SOCK_NONBLOCK.rawValue), 0)
+        guard socket >= 0 else { return errno }
+        var failure = address.withSockAddr { Glibc.connect(socket, $0, socklen_t($1)) == 0 ? 0 : errno }
+        guard failure == EINPROGRESS else { return failure }
+        guard isReady(for: POLLOUT, before: limit) else { return ETIMEDOUT }
+        var size = socklen_t(MemoryLayout<Int32>.size)
+        getsockopt(socket, SOL_SOCKET, SO_ERROR, &failure, &size)
+        return failure
+    }
+
     private func wait(for events: Int32) throws {
+        guard isReady(for: events, before: deadline) else { throw WebhookError("\(host): timed out") }
+    }
+
+    private func isReady(for events: Int32, before limit: ContinuousClock.Instant) -> Bool {
         while true {
-            let left = (deadline - .now) / .milliseconds(1)
-            guard left > 0 else { throw WebhookError("\(host): timed out") }
+            let left = (limit - .now) / .milliseconds(1)
+            guard left > 0 else { return false }
             var one = pollfd(fd: socket, events: Int16(events), revents: 0)
-            if poll(&one, 1, Int32(left.rounded(.up))) > 0 { return }
+            if poll(&one, 1, Int32(left.rounded(.up))) > 0 { return true }
         }
     }
 

@@ -5,7 +5,7 @@ import StatusPage
 
 /// The follower's metrics in Prometheus's text format.
 enum FollowMetrics {
-    /// - Parameter health: the cluster's health; nil until the cluster log has reported it.
+    /// - Parameter health: the cluster's health; nil until the cluster log has reported it, and during an outage.
     static func text(
         _ follower: FollowerStatus.State, hasRecentReply: Bool, alerts: AlertState, health: HealthStatus?,
         size: UInt64

@@ -1,5 +1,6 @@
 import CephCommon
 import CephEncoding
+import ClusterArchive
 import FoundationEssentials
 import NIOConcurrencyHelpers
 import NIOCore
@@ -43,6 +44,12 @@ final class FollowerStatus: Sendable {
     }
 
     var hasRecentReply: Bool { current.lastReply.map { .now() - $0 < Self.timeouts.reply } ?? false }
+
+    /// The present, if no commit has arrived lately. The monotonic clock decides, because this host's may be wrong.
+    var silentUntil: UTime? {
+        let limit = TimeAmount.seconds(Int64(UnobservedTime.longestPause))
+        return current.lastArrival.map { .now() - $0 > limit } ?? true ? .now : nil
+    }
 
     /// Why the cluster's current state is unknown; nil if the follower is up to date.
     var outage: String? {

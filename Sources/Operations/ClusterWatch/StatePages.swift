@@ -31,7 +31,8 @@ final class StatePages {
         guard let time else { return try newestPage(timeline) }
         let second = UInt32(time)
         if let known = cache.first(where: { $0.second == second }) { return known.page }
-        let requested = UTime(seconds: second, nanoseconds: 999_999_999)
+        // The start of the second, as for `--at`.
+        let requested = UTime(seconds: second)
         let page = try render(open(requested), at: requested, timeline)
         // The newest second can still get commits, so it is not cached.
         if try open(requested).lastCommit.map({ $0.time > requested }) ?? false {
@@ -83,7 +84,15 @@ final class StatePages {
         let now = time ?? (live == nil ? state.mark.time : max(state.mark.time, .now))
         let monitor = try Monitor.offline(store: state.store, name: nil, now: now)
         let events = timeline.events(until: now.seconds1970).map { ($0.time, $0.level, $0.text) }
-        var picture = ClusterOverview(of: monitor, events: EventPicture(described: events))
+        let silentUntil = live?.silentUntil
+        let pauses = timeline.observed.unobserved(
+            from: events.first?.0 ?? 0, to: now.seconds1970, silentUntil: silentUntil)
+        var picture = ClusterOverview(
+            of: monitor, events: EventPicture(described: events, unobserved: pauses))
+        let unobserved =
+            time == nil
+            ? silentUntil.flatMap { UnobservedTime(from: state.mark.time, to: $0) } : state.unobserved
+        picture.unobservedNow = unobserved.map { $0.from.seconds1970...$0.to.seconds1970 }
         picture.isLive = false
         picture.storeBytes = Archive.size(of: location.path)
         picture.moment = PictureMoment(

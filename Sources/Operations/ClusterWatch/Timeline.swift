@@ -12,6 +12,7 @@ struct Timeline: Sendable {
     private var items: [TimelineItem] = []
     private var health = HealthTimeline()
     private(set) var gaps: [Archive.Gap] = []
+    var observed = ObservedTimes()
     /// The time of the first state.
     private(set) var begin: Double?
     /// The time of the newest state when the archive was read.
@@ -27,6 +28,7 @@ struct Timeline: Sendable {
         begin = try archive.firstTime?.seconds1970
         end = try archive.lastCommit?.time.seconds1970 ?? 0
         gaps = try archive.gaps()
+        observed.read(try archive.unobservedTimes(), until: try archive.lastCommit?.time)
         let services = [StorePrefix.monMap, StorePrefix.osdMap, StorePrefix.mdsMap, StorePrefix.log]
         try ArchiveHistory(archive, services: services, log: LogChoice(hasAudit: false, level: .info))
             .forEach(since: nil, until: nil) { insert($0) }
@@ -39,7 +41,10 @@ struct Timeline: Sendable {
     /// Replaces the contents with a timeline from the archive, and adds the buffered events that it lacks.
     mutating func replace(_ other: Timeline) {
         let meanwhile = waiting
+        var times = observed
+        times.read(from: other.observed)
         self = other
+        observed = times
         let known = newestVersions
         for event in meanwhile where event.version > known[event.service] ?? 0 { insert(event) }
     }
@@ -89,7 +94,8 @@ struct Timeline: Sendable {
     func status(at time: Double) -> HealthStatus? { health.changes.last { $0.time <= time }?.status }
 
     /// A time range as JSON, reduced to the resolution of a screen.
-    func json(from: Double, to: Double, newest: Double) -> [UInt8] {
+    /// - Parameter now: the present, if commits have stopped arriving.
+    func json(from: Double, to: Double, newest: Double, silentUntil now: UTime? = nil) -> [UInt8] {
         var formatter = CephFormatter.strict(.json)
         formatter.object("") { line in
             line.bool("read", isRead)
@@ -104,6 +110,11 @@ struct Timeline: Sendable {
                         $0.float("to", gap.to.seconds1970)
                         $0.int("versions", gap.versions)
                     }
+                }
+            }
+            line.array("unobserved") { list in
+                for time in observed.unobserved(from: from, to: to, silentUntil: now) {
+                    list.timeRange("time", time)
                 }
             }
             line.array("health") { list in

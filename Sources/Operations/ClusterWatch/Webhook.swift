@@ -43,7 +43,9 @@ package struct Webhook: Sendable {
         if let proxy = route.proxy, isEncrypted {
             try connection.write(
                 Array("CONNECT \(server) HTTP/1.1\r\nHost: \(server)\r\n\(proxy.header)\r\n".utf8))
-            try Self.readSuccess(connection, until: "\r\n\r\n", from: "the proxy \(proxy.host):\(proxy.port)")
+            let (status, text) = try Self.readStatus(
+                connection, until: "\r\n\r\n", from: "the proxy \(proxy.host):\(proxy.port)")
+            guard (200..<300).contains(status) else { throw WebhookError(text) }
         } else if let proxy = route.proxy {
             start = "POST http://\(server)\(path) HTTP/1.1\r\n\(proxy.header)"
         }
@@ -52,11 +54,17 @@ package struct Webhook: Sendable {
             "\(start)Host: \(server)\r\nUser-Agent: monctl\r\nContent-Type: application/json\r\n"
             + "Content-Length: \(body.count)\r\nConnection: close\r\n\r\n"
         try connection.write(Array(head.utf8) + body)
-        try Self.readSuccess(connection, until: "\n", from: server)
+        let (status, text) = try Self.readStatus(connection, until: "\n", from: server)
+        guard (200..<300).contains(status) else {
+            // The exceptions concern the connection or the sender: a proxy's credentials, a timeout, a rate limit.
+            throw WebhookError(
+                text, isRejection: (400..<500).contains(status) && ![407, 408, 429].contains(status))
+        }
     }
 
-    private static func readSuccess(_ connection: BlockingConnection, until end: String, from peer: String)
-        throws
+    /// - Returns: the status of a response, and a sentence that reports it.
+    private static func readStatus(_ connection: BlockingConnection, until end: String, from peer: String)
+        throws -> (status: UInt16, text: String)
     {
         var response: [UInt8] = []
         while !response.contains(end.utf8), response.count < 16384 {
@@ -70,15 +78,19 @@ package struct Webhook: Sendable {
         guard line.hasPrefix("HTTP/"), let status = words.last.flatMap({ UInt16($0.prefix(3)) }) else {
             throw WebhookError("\(peer) did not send an HTTP response")
         }
-        guard (200..<300).contains(status) else {
-            throw WebhookError("\(peer) returned \(words.last ?? "")")
-        }
+        return (status, "\(peer) returned \(words.last ?? "")")
     }
 }
 
 package struct WebhookError: Error, CustomStringConvertible {
     package let description: String
-    init(_ description: String) { self.description = description }
+    /// Whether the server has refused this message, and may accept others.
+    let isRejection: Bool
+
+    init(_ description: String, isRejection: Bool = false) {
+        self.description = description
+        self.isRejection = isRejection
+    }
 }
 
 extension AlertState.Notice {

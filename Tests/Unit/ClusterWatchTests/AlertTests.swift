@@ -152,6 +152,24 @@ struct AlertTests {
         #expect(alerts.next(at: 116)?.alert.kind == .noQuorum)
     }
 
+    @Test func `A rejected alert holds up no other, and is retried until its condition has ended`() throws {
+        var alerts = AlertState()
+        alerts.hasWebhook = true
+        alerts.evaluateFollower(outage: "silence", writeFailure: "full", now: 100)
+        let first = try #require(alerts.next(at: 110))
+        alerts.rejected(first, at: 110)
+        let second = try #require(alerts.next(at: 110))
+        #expect(second.alert != first.alert)
+        alerts.sent(second)
+        #expect(alerts.next(at: 114) == nil)
+        alerts.rejected(try #require(alerts.next(at: 115)), at: 115)
+        alerts.evaluateFollower(outage: nil, writeFailure: "full", now: 120)
+        let end = try #require(alerts.next(at: 120))
+        #expect(end.state == .ended)
+        alerts.sent(end)
+        #expect(alerts.waiting.isEmpty)
+    }
+
     @Test func `The queue for an unreachable webhook keeps the newest alerts`() {
         var alerts = AlertState()
         alerts.hasWebhook = true

@@ -40,6 +40,21 @@ import WebPort
         #expect(throws: (any Error).self) { try pools(at: 1000) }
     }
 
+    @Test func `A page shows no local time, and a second selects the same state as in the command line`()
+        throws
+    {
+        #expect(!String(decoding: StatusPage.html(showing: []), as: UTF8.self).contains("toLocale"))
+        try cluster.environment.advance(by: .milliseconds(500))
+        try cluster.ask(#"{"prefix":"osd pool create","pool":"x","pg_num":8}"#)
+        try cluster.record()
+        let archive = try Archive(path: cluster.path)
+        let pages = StatePages(ArchiveLocation(cluster.path, nil), live: nil)
+        let page = try object(pages.page(at: Double(cluster.now.seconds), Timeline(reading: archive)))
+        let typed = try #require(HistoryTime("\(cluster.now.toTheSecond.replacing("T", with: " ")) UTC"))
+        let version = try archive.state(at: typed.moment(beforeLast: nil)).mark.version
+        #expect((page["archive"] as? [String: Any])?["version"] as? UInt64 == version)
+    }
+
     @Test func `An invalid time is refused instead of showing the newest state`() async throws {
         let group = MultiThreadedEventLoopGroup.singleton
         let pages = ArchivePages(

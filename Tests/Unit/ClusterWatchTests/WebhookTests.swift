@@ -70,4 +70,32 @@ import Testing
             await #expect(throws: WebhookError.self, "\(answer)") { try await post(answer: answer) }
         }
     }
+
+    @Test(arguments: [(400, true), (404, true), (429, false), (503, false)])
+    func `Only a status that concerns the message counts as a rejection`(status: Int, isRejection: Bool) async
+    {
+        let error = await #expect(throws: WebhookError.self) {
+            try await post(answer: "HTTP/1.1 \(status) No\r\n\r\n")
+        }
+        #expect(error?.isRejection == isRejection)
+    }
+
+    @Test func `An address that never replies leaves time for the next`() async throws {
+        let group = MultiThreadedEventLoopGroup.singleton
+        let silent = try await ServerBootstrap(group: group).serverChannelOption(.backlog, value: 0)
+            .serverChannelOption(.autoRead, value: false).bind(host: "127.0.0.2", port: 0).get()
+        defer { silent.close(promise: nil) }
+        let port = try #require(silent.localAddress?.port)
+        let second = try await ServerBootstrap(group: group).bind(host: "127.0.0.3", port: port).get()
+        defer { second.close(promise: nil) }
+        try await NIOThreadPool.singleton.runIfActive {
+            // Once its queue is full, the kernel ignores further requests for the silent server.
+            let queued = try BlockingConnection("127.0.0.2", UInt16(port), within: .seconds(60))
+            try withExtendedLifetime(queued) {
+                _ = try BlockingConnection(
+                    "hook.test", UInt16(port), within: .seconds(6),
+                    addresses: ["127.0.0.2", "127.0.0.3", "127.0.0.3"])
+            }
+        }
+    }
 }

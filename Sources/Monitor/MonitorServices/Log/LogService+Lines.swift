@@ -17,18 +17,25 @@ extension LogService {
 
     /// The lines of the cluster's channel that came after a version, oldest first; all that are kept, for version 0.
     package func lines(after version: UInt64) throws -> [LogEntry] {
-        let most = 10_000
         if version == 0, !summary.channelBounds.isEmpty, summary.tailByChannel.isEmpty {
-            return try lines(of: LogChannel.cluster, last: most)
+            return try lines(of: LogChannel.cluster, last: Self.mostRead)
         }
+        return try versions(after: version).joined().filter { $0.channel == LogChannel.cluster }
+    }
+
+    /// The limit for the lines or versions that are read at once.
+    private static let mostRead = 10_000
+
+    /// The lines of all channels in each later version that is not trimmed, oldest first.
+    package func versions(after version: UInt64) throws -> [[LogEntry]] {
+        let most = Self.mostRead
         // The counters may be corrupt.
         let oldest = lastCommitted > most ? lastCommitted - UInt64(most) : 1
         let first = max(firstCommitted, oldest, version == .max ? version : version + 1)
         guard first <= lastCommitted else { return [] }
-        return try (first...lastCommitted).flatMap { version -> [LogEntry] in
+        return try (first...lastCommitted).map { version -> [LogEntry] in
             guard let value = try value(version) else { return [] }
             return try CephDecoder.decode(LogVersion.self, from: value, named: "logm/\(version)").entries
-                .filter { $0.channel == LogChannel.cluster }
         }
     }
 

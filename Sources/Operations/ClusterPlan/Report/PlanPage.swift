@@ -92,7 +92,8 @@ struct PlanPage {
             return "<tr>\(items.joined())</tr>\n"
         }
         guard !table.rows.isEmpty else { return "" }
-        return "<table>\(row(table.headings, "th"))\(table.rows.map { row($0, "td") }.joined())</table>\n"
+        let rows = row(table.headings, "th") + table.rows.map { row($0, "td") }.joined()
+        return "<div class=\"scroll\"><table>\(rows)</table></div>\n"
     }
 
     private func list(_ title: String, _ items: [String], style: String = "text") -> String {
@@ -103,7 +104,7 @@ struct PlanPage {
 
     private static let style = """
         :root{color-scheme:light dark}
-        body{font:15px/1.45 system-ui,sans-serif;max-width:62rem;margin:2rem auto;padding:0 1rem}
+        body{font:15px/1.45 system-ui,sans-serif;max-width:62rem;margin:2rem auto;padding:0 1rem;overflow-wrap:break-word}
         h2{font-size:1.15rem;margin-top:1.8rem}h3{font-size:1rem}
         table{border-collapse:collapse;margin:.8rem 0}
         th{font-size:.75rem;text-align:left;opacity:.7}
@@ -114,5 +115,9 @@ struct PlanPage {
         .track{flex:none;width:min(26rem,40vw);height:.7rem;background:#8882}
         .track span{display:block;height:100%}.before{background:#8a94a3}.after{background:#2f7de1}
         .code{font:13px/1.5 ui-monospace,monospace;overflow-wrap:anywhere}
+        .scroll{overflow-x:auto}
+        @media(max-width:40rem){body{font-size:13px;margin:1rem auto;padding:0 .6rem}h1{font-size:1.4rem}
+        td,th{padding-right:.5rem}th{font-size:.65rem}th.number{white-space:normal}
+        td:last-child:not(.number){overflow-wrap:anywhere;min-width:7rem}.row{flex-wrap:wrap;gap:0 .7rem}.track{width:100%}}
         """
 }

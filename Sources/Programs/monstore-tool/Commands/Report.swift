@@ -48,6 +48,9 @@ struct Report: ParsableCommand {
         let scratch = ScratchDirectory.temporary()
         defer { withExtendedLifetime(scratch) {} }
         let (reader, warning) = try store.openSalvaging(scratch)
+        let unobserved = try ArchiveOptions.time(in: store.path).flatMap { _ in
+            try store.openWithUnobservedTime().unobserved
+        }
         let files = try StoreFiles(store, reader)
         let report = try StoreChecker.check(reader, files: files.directory.map(StoreChecker.SmallFiles.init))
         let found = (store.isBackup ? report.ofBackup : report).findings
@@ -58,6 +61,7 @@ struct Report: ParsableCommand {
             store: warning == nil ? reader : repairedCopy(store.directory, scratch), name: name, now: now)
         var picture = ClusterOverview(of: monitor)
         picture.isLive = false
+        picture.unobservedNow = unobserved.map { $0.from.seconds1970...$0.to.seconds1970 }
         picture.storeBytes = files.bytes
         picture.findings = found.filter { $0.severity != .info }.map { finding in
             (
