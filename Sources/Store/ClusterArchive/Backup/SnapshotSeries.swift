@@ -95,10 +95,16 @@ package struct SnapshotSeries {
 
     /// Splits a dated name into the name of its backup file and its time; nil for any other name.
     package static func parse(datedName name: String) -> (file: String, time: UTime)? {
-        guard let dot = name.utf8.lastIndex(of: UInt8(ascii: ".")),
-            let match = name[dot...].wholeMatch(of: /\.([-0-9]{10}T[0-9]{2})([0-9]{2})([0-9]{2})Z(-[0-9]+)?/),
-            let time = TypedTime("\(match.1):\(match.2):\(match.3)")
+        guard let dot = name.utf8.lastIndex(of: UInt8(ascii: ".")) else { return nil }
+        let file = String(name[..<dot])
+        // 2026-12-24T081452Z-2
+        let suffix = Array(name.utf8[dot...].dropFirst())
+        guard suffix.count >= 18 else { return nil }
+        let clock = [suffix[..<13], suffix[13..<15], suffix[15..<17]].joined(separator: ":".utf8)
+        let attempt = Int(String(decoding: suffix.dropFirst(19), as: UTF8.self)) ?? 1
+        guard let time = TypedTime(String(decoding: Array(clock), as: UTF8.self))?.start,
+            datedName(of: file, time: time, attempt: attempt) == name
         else { return nil }
-        return (String(name[..<dot]), time.start)
+        return (file, time)
     }
 }
