@@ -104,10 +104,12 @@ package final class Connection: Sendable {
             let most =
                 state.phase == .ready ? limits.maximumQueuedMessages : limits.maximumMessagesWithoutSocket
             let backlog = state.session.backlog
-            return !state.isLossy && (backlog.count >= most || backlog.bytes >= limits.maximumQueuedBytes)
+            // One message, such as a chunk of a store, may exceed the limit by itself, and take long to send.
+            let bytes = backlog.bytes - state.session.queue.largestSize
+            return !state.isLossy && (backlog.count >= most || bytes >= limits.maximumQueuedBytes)
         }
         guard isBackedUp, mayLoseMessages() else { return false }
-        messenger.log(1, "closing \(self): the peer does not acknowledge its messages")
+        messenger.log(0, "closing \(self): the peer does not acknowledge its messages")
         messenger.close(self, notifying: .lossy)
         return true
     }

@@ -52,4 +52,19 @@ import Testing
         session.acknowledge(3)
         #expect(session.backlog == (1, 1000))
     }
+
+    @Test func `one message that exceeds the limit is no backlog, and a second one is`() async throws {
+        let monitor = try await network.monitor(0, Recorder()) { $0.maximumQueuedBytes = 1000 }
+        let gone = try await network.monitor(1, Recorder())
+        await gone.shutdown()
+        let connection = monitor.connect(to: gone.ownAddresses, type: .mon)
+        var chunk = MMonSync(op: .chunk, cookie: 1)
+        chunk.chunk = ByteBuffer(repeating: 1, count: 5000)
+        connection.send(ping(1))
+        connection.send(MessageEnvelope(chunk))
+        #expect(!connection.closeIfBackedUp { true })
+        connection.send(MessageEnvelope(chunk))
+        #expect(connection.closeIfBackedUp { true })
+        await monitor.shutdown()
+    }
 }

@@ -88,6 +88,8 @@ struct OutgoingQueue: Sendable {
     private(set) var count = 0
     /// The total size of the queued messages, as far as it is known.
     private(set) var bytes = 0
+    /// The size of the largest message that was ever queued.
+    private(set) var largestSize = 0
 
     var isEmpty: Bool { count == 0 }
     var first: Item? { levels.first?.messages.first }
@@ -96,6 +98,7 @@ struct OutgoingQueue: Sendable {
         if isEmpty, !levels.isEmpty { levels[0].priority = priority }
         count += 1
         bytes += item.size
+        largestSize = max(largestSize, item.size)
         if let index = levels.firstIndex(where: { $0.priority <= priority }) {
             if levels[index].priority == priority {
                 levels[index].messages.append(item)
