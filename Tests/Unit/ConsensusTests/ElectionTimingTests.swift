@@ -269,4 +269,19 @@ import Testing
         try #require(script.member.isLeader)
         #expect(max(script.member.paxos.noCommitBefore - script.monotonicTime, .zero) == .seconds(seconds))
     }
+
+    @Test
+    func `epochs are not queued without a bound while a write hangs, and the last one is written afterwards`()
+        throws
+    {
+        let script = try ElectionScript(rank: 1)
+        script.holdWrites()
+        script.member.startElection()
+        for epoch in stride(from: UInt32(11), through: 1011, by: 2) { script.propose(from: 0, epoch: epoch) }
+        #expect(script.writes.count <= 16)
+        #expect(script.elector.outbox.count <= 3)
+        script.finishWrites()
+        #expect(script.elector.durableEpoch.value == 1011)
+        #expect(script.takeElectionMessages().contains("ack 1011 to 0"))
+    }
 }
