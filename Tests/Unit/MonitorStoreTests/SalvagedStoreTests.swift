@@ -173,4 +173,16 @@ import Testing
         #expect(rest.store.lostKeys == [StoreKey("aa", "z")])
         #expect(rest.store.mayBeOld(StoreKey("aa", "x")))
     }
+
+    @Test(arguments: StoreEngine.allCases)
+    func `a table that a full disk has left unfinished is no loss`(engine: StoreEngine) throws {
+        try fill(engine)
+        let names = try FileManager.default.contentsOfDirectory(atPath: path)
+        let table = try #require(names.first { $0.hasSuffix(".ldb") || $0.hasSuffix(".sst") })
+        let bytes = try Data(contentsOf: URL(filePath: "\(path)/\(table)"))
+        try bytes.prefix(bytes.count / 2).write(to: URL(filePath: "\(path)/000900.\(table.suffix(3))"))
+        let (store, values) = try salvage()
+        #expect(store.lostParts.isEmpty)
+        #expect(values.count == 420)
+    }
 }

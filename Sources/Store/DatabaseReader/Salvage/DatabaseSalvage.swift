@@ -77,18 +77,21 @@ package final class DatabaseSalvage {
                 TableFile(table.meta, level: table.level, name: name, directory: directory, held: nil),
                 directory)
         }
+        let isManifestIntact = manifest.isIntact(names)
         for name in names.sorted() {
             guard let number = FileNames.tableNumber(name), manifest.tables[number] == nil,
-                manifest.mayNeedTable(
-                    number, newest: ForgottenTables.newestSequence(of: name, number, in: directory) ?? 0),
                 let size = try directory.status(of: name)?.size
             else { continue }
+            let table = TableFile(
+                TableMeta(number: number, size: size), level: 0, name: name, directory: directory, held: nil)
+            // A crash or a full disk leaves a table without its end. Its entries are still in the logs or in the listed tables.
+            if isManifestIntact, (try? TableFooter(table.open(), size: size)) == nil { continue }
+            guard
+                manifest.mayNeedTable(
+                    number, newest: ForgottenTables.newestSequence(of: name, number, in: directory) ?? 0)
+            else { continue }
             flushed = nil
-            try readTable(
-                TableFile(
-                    TableMeta(number: number, size: size), level: 0, name: name, directory: directory,
-                    held: nil),
-                directory)
+            try readTable(table, directory)
         }
     }
 

@@ -29,7 +29,7 @@ struct ManifestSalvage {
     private init(_ name: String, in directory: OpenDirectory) throws { try read(name, in: directory) }
 
     /// Whether the MANIFEST is intact and complete, and all of its tables exist.
-    private func isIntact(_ names: [String]) -> Bool {
+    func isIntact(_ names: [String]) -> Bool {
         let present = Set(names.compactMap(FileNames.tableNumber))
         return lost.isEmpty && nextFileNumber > 0 && !tables.isEmpty
             && tables.keys.allSatisfy(present.contains)
@@ -101,6 +101,7 @@ struct ManifestSalvage {
 /// The entire contents of a file, in memory.
 final class FileContents {
     private static let largest = 4 << 30
+    private static let sectorSize = 4096
 
     /// The file name for error messages.
     let file: String
@@ -122,6 +123,22 @@ final class FileContents {
                 .unsupported, file: file, reason: "file of more than \(Self.largest) bytes")
         }
         try buffer.reserve(count, keeping: 0, for: file)
-        try opened.read(into: buffer.base, count: count, at: 0)
+        do {
+            try opened.read(into: buffer.base, count: count, at: 0)
+        } catch let error as DatabaseReaderError where error.systemError == .ioError {
+            try readSectors(of: opened)
+        }
+    }
+
+    /// Fills each bad sector with bytes that fail every checksum. Zeros would pass for the unwritten end of a log.
+    private func readSectors(of file: ReadOnlyFile) throws {
+        for offset in stride(from: 0, to: count, by: Self.sectorSize) {
+            let size = min(Self.sectorSize, count - offset)
+            do {
+                try file.read(into: buffer.base + offset, count: size, at: offset)
+            } catch let error as DatabaseReaderError where error.systemError == .ioError {
+                (buffer.base + offset).update(repeating: 0xFF, count: size)
+            }
+        }
     }
 }
