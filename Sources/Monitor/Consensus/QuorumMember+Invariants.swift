@@ -11,7 +11,7 @@ extension QuorumMember {
     ///   - invariant: a statement of the invariant.
     ///   - found: a description of the actual state.
     /// - Returns: whether the caller may continue.
-    func require(_ holds: Bool, _ invariant: String, _ found: @autoclosure () -> String) -> Bool {
+    package func require(_ holds: Bool, _ invariant: String, _ found: @autoclosure () -> String) -> Bool {
         if holds { return true }
         let reason = "\(invariant), but \(found()): the monitor exits to protect its store"
         if environment.shouldContinue(afterViolating: reason) { return true }

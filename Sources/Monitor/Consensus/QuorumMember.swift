@@ -49,6 +49,7 @@ package final class QuorumMember {
     package private(set) lazy var elections = ElectionCoordinator(member: self)
     package private(set) lazy var timeCheck = TimeCheck(member: self)
     package private(set) lazy var scrub = StoreScrub(member: self)
+    package private(set) lazy var storeFault = StoreFault(member: self)
     private(set) lazy var sync = StoreSync(member: self)
     private(set) lazy var peers = PeerWatch(member: self)
     private(set) lazy var slowDisk = SlowDiskFailover(member: self)
@@ -113,8 +114,14 @@ package final class QuorumMember {
     /// Plans another attempt to replace the store, after ``StoreChange/abandoned``.
     package func postponeRepair() { repair.postpone() }
 
-    /// Replaces a partly unreadable store as soon as the quorum permits it.
-    package func planRepair() { repair.plan(.partlyUnreadable) }
+    /// Whether self-repair is on, and the other monitors could form a quorum to copy from.
+    package var canRepairItself: Bool { tunables.selfRepair && monmap.count > monmap.majority }
+
+    /// Why a repair that this monitor needs cannot begin, such as a lack of space.
+    package var repairObstacle: String? { repair.obstacle }
+
+    /// The addresses of the members, and of the other peers that are copying this store.
+    package var neededPeers: Set<EntityAddressVector> { sync.serving.peers.union(addressesByRank) }
 
     /// Whether the store differs from those of the majority, so that clients must use other monitors until it is replaced.
     package var isUnfitForClients: Bool { repair.excludesClients }
@@ -142,6 +149,7 @@ package final class QuorumMember {
         timeCheck.tick()
         sync.serving.trim(at: environment.monotonicTime)
         sync.tick()
+        storeFault.tick()
         repair.tick()
     }
 

@@ -39,7 +39,7 @@ package final class DaemonEnvironment: Environment {
     /// The store, open for writing.
     package let database: any DatabaseStore
     private let sink: any DaemonLog
-    private let dataDirectory: String
+    package let dataDirectory: String
     private let isSynced: Bool
     private var writer: StoreWriter?
     private lazy var liveDataSize = LiveDataSize(database: RepairFiles(directory: dataDirectory).database)
@@ -48,6 +48,9 @@ package final class DaemonEnvironment: Environment {
     private let fileWriter = DispatchQueue(label: "file-writer")
     package var transport: (any MessageTransport)?
     var transactionDump: TransactionDump?
+    let failingTasks: FailingTasks
+    /// The error of the first write that has failed, which ends the monitor.
+    private(set) var writeError: StoreError?
     /// Connects to managers; nil in a process without a network.
     var managerLink: ManagerLink?
     private var pendingWrites: [UInt64: (StoreError?) -> Void] = [:]
@@ -95,6 +98,7 @@ package final class DaemonEnvironment: Environment {
         polledTasks = try PolledTasks(on: loop)
         database = store
         sink = log
+        failingTasks = FailingTasks(log: log)
         self.dataDirectory = dataDirectory
         isSynced = synced
         // Until `close`, the writer keeps this environment alive.
@@ -153,6 +157,7 @@ package final class DaemonEnvironment: Environment {
         if done.isSynced { syncedPace.add(done.time) } else { unsyncedPace.add(done.time) }
         if done.time >= .seconds(1) { distrustedUntil = monotonicTime + .seconds(600) }
         noteSlowWrite(done.time)
+        writeError = writeError ?? done.error
         finished(done.jobs, done.error)
     }
 
@@ -234,7 +239,11 @@ package final class DaemonEnvironment: Environment {
         }
     }
 
-    package var lacksSpaceToCompact: Bool { database.counters.compactionSpace.isShort }
+    package var compactionFault: StoreError? { database.counters.compactionFault.error }
+
+    package var compactionShortage: Duration? { database.counters.compactionSpace.shortageSpan }
+
+    package var impairments: [String] { failingTasks.descriptions }
 
     package func dataStatistics() -> DataStats { DataStats(dataDirectory: dataDirectory, at: now) }
 
@@ -312,11 +321,13 @@ package final class DaemonEnvironment: Environment {
     }
 
     package func writeFile(_ name: String, _ text: String) {
-        fileWriter.async { [sink, dataDirectory] in
+        fileWriter.async { [failingTasks, dataDirectory] in
             do {
                 try MonitorDataDirectory.write(text, to: "\(dataDirectory)/\(name)")
+                failingTasks.succeeded(.writing(name))
             } catch {
-                sink.write(0, .mon, "\(error)", at: SystemTime.now)
+                failingTasks.failed(
+                    .writing(name), "\(error); check the data directory, then restart the monitor")
             }
         }
     }

@@ -43,11 +43,15 @@ extension MonitorDaemon {
         }
         result.assumeIsolated().whenComplete { [weak self] result in
             guard let self else { return }
-            guard case .failure(let error) = result else { return self.note("listening at \(addresses)") }
+            guard case .failure(let error) = result else {
+                self.environment?.failingTasks.succeeded(.listening)
+                return self.note("listening at \(addresses)")
+            }
             let code = (error as? IOError)?.errnoCode ?? 0
-            self.log.note(
+            self.environment?.failingTasks.failed(
+                .listening,
                 "cannot listen at \(addresses), this monitor's address in the monmap: "
-                    + "\(Self.reason(error))\(Self.advice(code)); retrying every 10 s", level: -1)
+                    + "\(Self.reason(error))\(Self.advice(code)); retrying every 10 s")
             self.loop.assumeIsolated().scheduleTask(in: .seconds(10)) { [weak self] in
                 self?.move(to: addresses)
             }

@@ -36,13 +36,13 @@ extension MonitorDaemon {
     /// Ends this run of the daemon. A full disk is not a crash, and has its own exit status.
     /// - Parameter failure: nil for a clean stop.
     func end(because failure: String?) {
-        guard let failure, StoreError(.inputOutput, failure).isOutOfSpace else {
+        guard let failure, environment?.writeError?.isOutOfSpace == true else {
             return ended.succeed(failure)
         }
         ended.fail(UsageError("\(failure). \(fullDiskAdvice)", status: Errno.noSpace.rawValue))
     }
 
     private var fullDiskAdvice: String {
-        "Free some space, or stop the monitor and run 'monstore-tool \(configuration.dataDirectory) compact'"
+        StoreAdvice(directory: configuration.dataDirectory).fullDisk(with: monitor?.member.storeFault.error)
     }
 }

@@ -6,15 +6,18 @@ import NIOPosix
 extension MonitorDaemon {
     /// Updates the time of `heartbeat_file` for a watchdog. The timer is on the monitor's loop, so the updates stop if
     /// the monitor hangs.
-    func touchHeartbeatFile(_ options: MonitorOptions) {
+    func touchHeartbeatFile(_ options: MonitorOptions, reportingTo tasks: FailingTasks) {
         let path = options.string(.heartbeat_file)
         let interval: Int32 = options.int(.heartbeat_interval)
         guard !path.isEmpty, interval > 0 else { return }
         loop.scheduleRepeatedAsyncTask(initialDelay: .zero, delay: .seconds(Int64(interval))) {
-            [loop, log] _ in
+            [loop] _ in
             NIOThreadPool.singleton.runIfActive(eventLoop: loop) {
                 if utimes(path, nil) != 0 { try Files.write("", toPublic: path) }
-            }.recover { log.note("heartbeat_file: \($0)") }
+                tasks.succeeded(.touchingHeartbeatFile)
+            }.recover {
+                tasks.failed(.touchingHeartbeatFile, "\($0); correct heartbeat_file, or its permissions")
+            }
         }
     }
 }

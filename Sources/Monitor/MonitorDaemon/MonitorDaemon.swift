@@ -27,6 +27,8 @@ package final class MonitorDaemon: @unchecked Sendable {
     private var store: GuardedStore { daemonStore.database }
     /// Set on the loop if the monitor has stopped to start again on another store.
     var storeChange: StoreChange?
+    /// The unreadable part of the store that the monitor knew of at that moment.
+    var storeFault: StoreError?
     /// How often this process has returned to a store that it had taken for corrupt.
     let returns: Int
     var runningVerification: EventLoopFuture<Bool>?
@@ -110,12 +112,13 @@ package final class MonitorDaemon: @unchecked Sendable {
             guard let monitor = self.monitor else { return }
             monitor.start()
             self.keepRepairSettings(of: monitor)
-            self.watchCompactions()
             self.watchForStalls(messenger)
+            if let tasks = self.environment?.failingTasks {
+                self.touchHeartbeatFile(options, reportingTo: tasks)
+            }
         }.get()
         watchDisk()
         watchSilentPeers(of: network)
-        touchHeartbeatFile(options)
     }
 
     /// - Returns: false if the monitor was stopped meanwhile.

@@ -49,7 +49,7 @@ package enum MonitorDataDirectory {
         do {
             try FileSystem.replace(path, with: bytes)
         } catch {
-            throw StoreError(.inputOutput, "cannot write \(path): \(error.code)")
+            throw StoreError(.inputOutput, "cannot write \(path): \(error.code)", code: error.code)
         }
     }
 

@@ -28,7 +28,7 @@ public struct DatabaseReaderError: Error, CustomStringConvertible, Sendable {
     /// The expected contents, or the system's message.
     public let reason: String
     /// The system's `errno`; nil if the failure has another cause.
-    let systemError: Errno?
+    package let systemError: Errno?
 
     init(_ kind: Kind, file: String, offset: Int? = nil, reason: String, systemError: Errno? = nil) {
         self.kind = kind

@@ -5,7 +5,7 @@ import SystemSupport
 public struct LevelDBWriterError: Error, CustomStringConvertible, Sendable {
     public let description: String
     /// The system's `errno`; nil if the failure has another cause.
-    private let code: Errno?
+    package let code: Errno?
 
     init(_ error: SystemError) { (description, code) = (error.description, error.code) }
 

@@ -1,20 +1,27 @@
 import Synchronization
 
-/// The first unreadable block that a compaction of an open database has met.
+/// The unreadable block that has stopped the compactions of an open database.
 ///
-/// A compaction can neither copy such a block nor tell that nothing needs it. So the database stops compacting until it is
-/// closed, and grows. Writes continue, and so do reads of all other blocks.
+/// A compaction can neither copy such a block nor tell that nothing needs it. So the database stops compacting by itself, and
+/// grows. Writes continue, and so do reads of all other blocks. After an I/O error, a requested compaction tries again, and the
+/// fault ends when one has reached the end of the store.
 package final class CompactionFault: Sendable {
-    private let first = Mutex<StoreError?>(nil)
+    private let cause = Mutex<StoreError?>(nil)
 
-    package var error: StoreError? { first.withLock { $0 } }
+    package var error: StoreError? { cause.withLock { $0 } }
 
-    package func note(_ error: StoreError) { first.withLock { $0 = $0 ?? error } }
-}
-
-extension StoreError {
-    /// Whether a block has a bad checksum or lies on a bad sector. A failed write is neither.
-    package var isUnreadableBlock: Bool {
-        kind == .corruption || meansLostData && description.contains("While pread")
+    /// Keeps the first error, unless a later one proves corruption.
+    package func note(_ error: StoreError) {
+        cause.withLock { cause in
+            let provesMore = error.provesCorruption && cause?.provesCorruption == false
+            if cause == nil || provesMore { cause = error }
+        }
     }
+
+    /// Throws the error if it will not pass, so that a hopeless compaction writes no tables.
+    func throwIfCorrupt() throws {
+        if let error, error.provesCorruption { throw error }
+    }
+
+    func clear() { cause.withLock { $0 = nil } }
 }

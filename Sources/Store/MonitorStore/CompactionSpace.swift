@@ -12,7 +12,8 @@ package final class CompactionSpace: Sendable {
     private static let shortageDuration = Duration.seconds(600)
 
     private let database: String
-    private let lastShortage = Mutex<ContinuousClock.Instant?>(nil)
+    /// The times of the first and the last compaction in a series that has lacked space.
+    private let shortages = Mutex<ClosedRange<ContinuousClock.Instant>?>(nil)
 
     package init(database: String) { self.database = database }
 
@@ -23,26 +24,33 @@ package final class CompactionSpace: Sendable {
     }
 
     /// Whether a compaction has stopped for lack of space in the last ten minutes, and no full one has succeeded since.
-    package var isShort: Bool {
-        lastShortage.withLock { $0.map { .now - $0 < Self.shortageDuration } ?? false }
+    package var isShort: Bool { shortageSpan != nil }
+
+    /// For how long compactions have been stopping for lack of space; nil unless ``isShort``.
+    package var shortageSpan: Duration? {
+        shortages.withLock { Self.recent($0) }.map { $0.upperBound - $0.lowerBound }
     }
 
-    func noteShortage() { lastShortage.withLock { $0 = .now } }
-    func noteFullCompaction() { lastShortage.withLock { $0 = nil } }
+    private static func recent(_ series: ClosedRange<ContinuousClock.Instant>?) -> ClosedRange<
+        ContinuousClock.Instant
+    >? {
+        series.flatMap { .now - $0.upperBound < shortageDuration ? $0 : nil }
+    }
+
+    func noteShortage() {
+        shortages.withLock { series in
+            let now = ContinuousClock.now
+            series = (Self.recent(series)?.lowerBound ?? now)...now
+        }
+    }
+
+    func noteFullCompaction() { shortages.withLock { $0 = nil } }
 
     var shortage: StoreError {
         let (size, free) = (DatabaseDirectory.size(of: database), DiskSpace(of: database)?.free ?? 0)
         return StoreError(
             .inputOutput,
             "cannot compact \(database): \(Errno.noSpace) (the store has \(CephUnits.bytes(size)), and "
-                + "\(CephUnits.bytes(free)) are free)")
-    }
-}
-
-extension StoreError {
-    /// Whether the disk or a quota is full. The engines report `errno` only as text.
-    package var isOutOfSpace: Bool {
-        kind == .inputOutput
-            && [Errno.noSpace, .diskQuotaExceeded].contains { description.contains("\($0)") }
+                + "\(CephUnits.bytes(free)) are free)", code: .noSpace)
     }
 }

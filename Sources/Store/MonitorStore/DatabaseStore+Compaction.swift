@@ -5,6 +5,7 @@ extension DatabaseStore {
     /// - Parameter isIdle: whether nothing else writes, so that a failed step does no harm and needs no estimate.
     /// - Throws: ``StoreError``. If it `isOutOfSpace`, every value is unchanged and the store still accepts writes.
     package func compactWithinFreeSpace(from: [UInt8]?, to: [UInt8]?, isIdle: Bool = false) throws {
+        try counters.compactionFault.throwIfCorrupt()
         let space = counters.compactionSpace
         do {
             var start = from

@@ -8,14 +8,18 @@ final class LevelDBInstance: @unchecked Sendable {
     let database: OpaquePointer
     private let resources: LevelDBResources
 
-    /// - Parameter predecessor: the open instance that this one replaces. A successor keeps all its writes in the log and
-    ///   in memory, and never compacts. Opening it turns the predecessor's log into a table.
-    init(path: String, options: LevelDBOptions, succeeding predecessor: LevelDBInstance? = nil) throws {
+    /// - Parameters:
+    ///   - predecessor: the open instance that this one replaces. Opening turns its log into a table.
+    ///   - isPaused: whether the successor keeps all its writes in the log and in memory, and never compacts.
+    init(
+        path: String, options: LevelDBOptions, succeeding predecessor: LevelDBInstance? = nil,
+        isPaused: Bool = false
+    ) throws {
         var options = options
         // With a full write buffer, LevelDB would wait for a flush forever. This is the largest size that it accepts.
-        if predecessor != nil { options.writeBufferSize = 1 << 30 }
+        if isPaused { options.writeBufferSize = 1 << 30 }
         let resources = LevelDBResources(options, path: path)
-        if let predecessor { leveldb_files_succeed(resources.files, predecessor.resources.files) }
+        if let predecessor { leveldb_files_succeed(resources.files, predecessor.resources.files, isPaused) }
         let opened = try LevelDB.call { leveldb_open(resources.options, path.cephCString, $0) }
         guard let opened else {
             throw StoreError(.inputOutput, "\(path): LevelDB failed to open the database")
@@ -28,6 +32,9 @@ final class LevelDBInstance: @unchecked Sendable {
         leveldb_files_prepare_to_close(resources.files)
         leveldb_close(database)
     }
+
+    /// Frees the output of a failed compaction. An instance that is not paused does this by itself.
+    func removeObsoleteTables() { leveldb_files_remove_obsolete_tables(resources.files) }
 
     /// Calls `body` with the database, which stays open meanwhile.
     func use<Result>(_ body: (OpaquePointer) throws -> Result) rethrows -> Result {

@@ -124,19 +124,18 @@ public final class LevelDBStore: DatabaseStore, @unchecked Sendable {
 
     public func compact(from: [UInt8]?, to: [UInt8]?) throws {
         if from == nil && to == nil { counters.compactions.add() } else { counters.rangeCompactions.add() }
-        if let instance = instances.compacting {
-            instance.use { database in
-                from.withOptionalBytes { from in
-                    to.withOptionalBytes { to in
-                        leveldb_compact_range(
-                            database, from?.charPointer, from?.count ?? 0, to?.charPointer, to?.count ?? 0)
-                    }
+        try counters.compactionFault.throwIfCorrupt()
+        try instances.resume().use { database in
+            from.withOptionalBytes { from in
+                to.withOptionalBytes { to in
+                    leveldb_compact_range(
+                        database, from?.charPointer, from?.count ?? 0, to?.charPointer, to?.count ?? 0)
                 }
             }
-            // LevelDB reports a failed compaction with the next write.
-            try write(WriteBatch(), sync: true)
         }
-        if let fault = counters.compactionFault.error { throw fault }
+        // LevelDB reports a failed compaction with the next write.
+        try write(WriteBatch(), sync: true)
+        try instances.confirmCompaction(endsFault: to == nil)
     }
 
     public func approximateSize(from: [UInt8], to: [UInt8]) -> UInt64 {
@@ -232,7 +231,7 @@ extension StoreError {
         } else if message.contains("does not exist") {
             self.init(.notAStore, message)
         } else {
-            self.init(.inputOutput, message)
+            self.init(engineFailure: message)
         }
     }
 }

@@ -127,7 +127,7 @@ public struct MonitorDirectory: Sendable {
             throw StoreError(
                 .inputOutput, "\(path) is not empty (\(name)): give a path that does not exist yet")
         } catch let error as DatabaseReaderError {
-            throw StoreError(.inputOutput, error.description)
+            throw StoreError(error)
         }
     }
 

@@ -91,7 +91,7 @@ extension StoreError {
         } else if message.contains("lock hold by current process") {
             self.init(.locked, message)
         } else {
-            self.init(.inputOutput, message)
+            self.init(engineFailure: message)
         }
     }
 }

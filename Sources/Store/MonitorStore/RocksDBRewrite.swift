@@ -46,8 +46,8 @@ package struct RocksDBRewrite {
             .inputOutput,
             "cannot rewrite \(path), where \(cause): \(Errno.noSpace) (\(CephUnits.bytes(needed)) are needed, and "
                 + "\(CephUnits.bytes(free)) are free); free some space, or stop the monitor and run "
-                + "'monstore-tool \(Escape.shellWord(path)) compact --scratch DIR' with a directory on another disk"
-        )
+                + "'monstore-tool \(Escape.shellWord(path)) compact --scratch DIR' with a directory on another disk",
+            code: .noSpace)
     }
 
     /// - Parameter report: receives a line before the rewrite, and a line after it.

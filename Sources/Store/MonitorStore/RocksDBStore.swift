@@ -92,15 +92,16 @@ public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
     }
 
     private func noteCompactionFault() {
-        guard counters.compactionFault.error == nil,
-            let text = rocksdb_files_compaction_fault(resources.files)
-        else { return }
+        guard let text = rocksdb_files_take_compaction_fault(resources.files) else { return }
+        defer { rocksdb_free(text) }
         counters.compactionFault.note(StoreError(rocksDBMessage: String(cephCString: text)))
     }
 
     public func compact(from: [UInt8]?, to: [UInt8]?) throws {
         if from == nil && to == nil { counters.compactions.add() } else { counters.rangeCompactions.add() }
-        if let fault = counters.compactionFault.error { throw fault }
+        noteCompactionFault()
+        try counters.compactionFault.throwIfCorrupt()
+        let wasStopped = counters.compactionFault.error != nil
         defer { noteCompactionFault() }
         try RocksDB.call { error in
             error.pointee = from.withOptionalBytes { from in
@@ -111,6 +112,10 @@ public final class RocksDBStore: DatabaseStore, @unchecked Sendable {
                         to?.charPointer, to?.count ?? 0, rewritesLastLevel)
                 }
             }
+        }
+        if wasStopped, to == nil {
+            counters.compactionFault.clear()
+            rocksdb_files_resume_compactions(resources.files)
         }
         try write(WriteBatch(), sync: true)
     }

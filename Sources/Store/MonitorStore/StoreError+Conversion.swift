@@ -9,14 +9,14 @@ package func translated<R: ~Copyable>(_ body: () throws -> R) throws -> R {
     } catch let error as DatabaseReaderError {
         throw StoreError(error)
     } catch let error as LevelDBWriterError {
-        throw StoreError(.inputOutput, error.description)
+        throw StoreError(.inputOutput, error.description, code: error.code)
     } catch let error as SystemError {
         throw StoreError(error)
     }
 }
 
 extension StoreError {
-    package init(_ error: SystemError) { self.init(.inputOutput, error.description) }
+    package init(_ error: SystemError) { self.init(.inputOutput, error.description, code: error.code) }
 
     init(_ error: DatabaseReaderError) {
         let kind: Kind =
@@ -26,6 +26,6 @@ extension StoreError {
             case .unreadable, .changing: .inputOutput
             case .unsupported: .unsupported
             }
-        self.init(kind, error.description)
+        self.init(kind, error.description, code: error.systemError, isFailedRead: error.kind == .unreadable)
     }
 }

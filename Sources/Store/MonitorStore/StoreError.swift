@@ -1,3 +1,5 @@
+import SystemPackage
+
 /// The reason why a store could not be opened, read or written, with a hint for the operator.
 public struct StoreError: Error, CustomStringConvertible, Sendable {
     /// The classes of failure that a caller may want to distinguish.
@@ -18,12 +20,22 @@ public struct StoreError: Error, CustomStringConvertible, Sendable {
     public let kind: Kind
     /// A sentence for the operator, with the path.
     public let description: String
+    /// The `errno` of the system call that has failed; nil if the failure has another cause.
+    package let code: Errno?
+    /// Whether that system call was a read.
+    let isFailedRead: Bool
 
     /// - Parameters:
     ///   - kind: the class of failure.
     ///   - description: a sentence for the operator.
     public init(_ kind: Kind, _ description: String) {
+        self.init(kind, description, code: nil)
+    }
+
+    package init(_ kind: Kind, _ description: String, code: Errno?, isFailedRead: Bool = false) {
         self.kind = kind
         self.description = description
+        self.code = code
+        self.isFailedRead = isFailedRead
     }
 }

@@ -80,7 +80,7 @@ package final class StoreMove {
             guard let record = MoveRecord(in: database), let source = record.source else { throw error }
             let size = CephUnits.bytes(DatabaseDirectory.size(of: source))
             let advice = error.isOutOfSpace ? ", once the disk has space for \(size)" : ""
-            throw StoreError(error.kind, "\(error); \(record)\(advice)")
+            throw StoreError(error.kind, "\(error); \(record)\(advice)", code: error.code)
         }
     }
 

@@ -115,6 +115,7 @@ import Testing
         try monitor("--extract-monmap", file.path)
         var map = try MonMap.decode(from: .init(bytes: Data(contentsOf: file)))
         map.persistentFeatures = []
+        map.minMonRelease = .pacific
         map.ciphers = ciphers
         try Data(CephEncoder.encode(map, level: .reef).readableBytesView).write(to: file)
         return try monitor("--inject-monmap", file.path)
@@ -126,6 +127,7 @@ import Testing
         try whileRunning {}
         #expect(try injectMonMap(with: CipherSettings()).contains("the cluster keeps its own"))
         #expect(try dumpMonMap().contains("auth_allowed_ciphers aes256k\n"))
+        #expect(try dumpMonMap().contains("min_mon_release 20"))
     }
 
     @Test func `an injected monmap that locks keys out gets a warning`() throws {

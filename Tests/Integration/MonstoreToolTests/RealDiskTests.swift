@@ -124,4 +124,18 @@ struct RealDiskTests {
             #expect(try store.leftovers() == "")
         }
     }
+
+    /// exFAT, the usual file system of a USB stick, refuses hard links in this way.
+    @Test func `A RocksDB copy is written where hard links are not permitted`() throws {
+        let directory = try TemporaryDirectory()
+        let copy = "\(directory.path)/copy"
+        let tool = [
+            Program.built("monstore-tool"), "\(Fixtures.directory)/stores/small", "store-copy", copy, "128",
+            "rocksdb",
+        ]
+        let run = try Program.run(
+            "strace", ["-fqq", "-e", "trace=linkat,?link", "-e", "inject=linkat,?link:error=EPERM"] + tool)
+        #expect(run.status == 0, "\(run.errorText)")
+        #expect(try SnapshotStore(path: "\(copy)/store.db").contains(prefix: "osdmap"))
+    }
 }

@@ -115,4 +115,9 @@ import Testing
             #expect(wait < 0.05, "seed \(seed): \(wait) s")
         }
     }
+
+    @Test func `a log service that cannot read the store does not report that to itself forever`() throws {
+        let plan = SimulationPlan(seed: 491_094_841, monitors: 3, seconds: 120, kinds: Self.allKinds)
+        #expect(try Simulation(plan).runPlan() == nil)
+    }
 }

@@ -26,6 +26,8 @@ package final class SteppedEnvironment: ConsensusEnvironment {
     /// The addresses that the monitor moved to.
     package var moves: [EntityAddressVector] = []
     package var sentToManager: [MessageEnvelope] = []
+    /// The monitors that the network may keep dialing.
+    package var dialedMonitors: Set<EntityAddressVector> = []
     package var closed: [ConnectionID] = []
     /// When peers last sent a keepalive.
     package var keepalives: [ConnectionID: Duration] = [:]
@@ -107,6 +109,7 @@ package final class SteppedEnvironment: ConsensusEnvironment {
         if isManagerConnected { sentToManager.append(message) }
     }
     package func move(to addresses: EntityAddressVector) { moves.append(addresses) }
+    package func giveUpMonitors(except known: Set<EntityAddressVector>) { dialedMonitors = known }
     package func disconnectFromManager() { isManagerConnected = false }
     package func probe(_ addresses: EntityAddressVector, completion: @escaping (PeerReachability) -> Void) {
         _ = schedule(after: .seconds(1)) { completion(.unknown) }

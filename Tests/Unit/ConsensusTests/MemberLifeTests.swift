@@ -199,7 +199,7 @@ import Testing
     @Test func `an obstacle to a repair is reported once, and a tick continues after it`() throws {
         let network = try TestNetwork()
         network[1].repairObstacle = .lasting("no space")
-        for _ in 0..<2 { network[1].member.planRepair() }
+        for _ in 0..<2 { network[1].member.repair.plan(.partlyUnreadable) }
         #expect(network[1].logged.count { $0 == "mon.b cannot replace its store: no space" } == 1)
         network[1].repairObstacle = nil
         network[1].member.tick()

@@ -158,10 +158,10 @@ import Testing
 
     @Test func `a diverged store stays unfit for clients when a part of it is also unreadable`() throws {
         let script = try ElectionScript(rank: 1)
-        script.member.planRepair()
+        script.member.repair.plan(.partlyUnreadable)
         #expect(!script.member.isUnfitForClients)
         script.member.repair.plan(.diverged)
-        script.member.planRepair()
+        script.member.repair.plan(.partlyUnreadable)
         #expect(script.member.isUnfitForClients)
         // A monitor outside the quorum does not ask.
         #expect(script.sent.isEmpty)

@@ -14,8 +14,13 @@ final class ScriptedReplica: ConsensusEnvironment, ConsensusDelegate {
     final class Reader: KeyValueReader {
         let memory = MemoryStore()
         var isBroken = false
+        /// Another error for every read.
+        var error: StoreError?
 
-        private func check() throws { if isBroken { throw StoreError(.corruption, "bad block") } }
+        private func check() throws {
+            if isBroken { throw StoreError(.corruption, "bad block") }
+            if let error { throw error }
+        }
 
         func value(of key: StoreKey) throws -> ByteBuffer? {
             try check()

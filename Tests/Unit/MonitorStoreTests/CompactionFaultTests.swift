@@ -31,15 +31,18 @@ import Testing
             .filter { suffixes.contains(where: $0.hasSuffix) }.map { URL(filePath: "\(path)/\($0)") }
     }
 
-    /// Creates the keys 0 to 8, and flips a bit in the value of key 4.
+    /// Creates the keys 0 to 8 in one table.
+    private func create(_ engine: StoreEngine) throws {
+        let store = try open(engine)
+        var batch = WriteBatch()
+        for number in 0...8 { batch.put(key(number), value(0)) }
+        try store.write(batch, sync: true)
+        try store.compactAll()
+    }
+
+    /// Flips a bit in the value of key 4.
     private func createCorrupt(_ engine: StoreEngine) throws {
-        do {
-            let store = try open(engine)
-            var batch = WriteBatch()
-            for number in 0...8 { batch.put(key(number), value(0)) }
-            try store.write(batch, sync: true)
-            try store.compactAll()
-        }
+        try create(engine)
         let table = try #require(try files(endingIn: ".ldb", ".sst").last)
         var bytes = try Data(contentsOf: table)
         bytes[bytes.count / 2] ^= 4
@@ -76,6 +79,47 @@ import Testing
             #expect(throws: StoreError.self) { try open(engine) }
         }
         try expectIntact(SnapshotStore(path: path), after: 160)
+    }
+
+    /// Makes the reads through an open descriptor of a file fail with EIO, as reads of unmapped memory do.
+    /// - Returns: the descriptor.
+    private func breakDescriptor(of file: URL) throws -> Int32 {
+        let names = try FileManager.default.contentsOfDirectory(atPath: "/proc/self/fd")
+        let name = names.first {
+            (try? FileManager.default.destinationOfSymbolicLink(atPath: "/proc/self/fd/\($0)")) == file.path
+        }
+        let descriptor = try #require(name.flatMap { Int32($0) })
+        try replace(descriptor, with: "/proc/self/mem")
+        return descriptor
+    }
+
+    private func replace(_ descriptor: Int32, with path: String) throws {
+        let file = try #require(FileHandle(forReadingAtPath: path))
+        try #require(dup2(file.fileDescriptor, descriptor) == descriptor)
+        try file.close()
+    }
+
+    @Test(.ownThreads, arguments: StoreEngine.allCases)
+    func `after a read error that has passed, a requested compaction works, and so do the automatic ones`(
+        engine: StoreEngine
+    ) throws {
+        try create(engine)
+        let store = try open(engine)
+        try write(1...1, to: store)
+        #expect(try store.value(of: key(1)) == value(0))
+        let table = try #require(try files(endingIn: ".ldb", ".sst").first)
+        let descriptor = try breakDescriptor(of: table)
+        #expect(#expect(throws: StoreError.self) { try store.compactAll() }?.kind == .inputOutput)
+        // LevelDB has closed the descriptor, and opens the table again.
+        if engine == .rocksdb { try replace(descriptor, with: table.path) }
+        try write(2...60, to: store)
+        #expect(store.counters.compactionFault.error != nil)
+        try store.compactAll()
+        #expect(store.counters.compactionFault.error == nil)
+        try write(61...160, to: store)
+        try waitUntil("the store is small") { DatabaseDirectory.size(of: path) < 3 << 20 }
+        #expect(try store.value(of: key(4)) == value(0))
+        #expect(try store.keys(of: "rounds").count == 160)
     }
 
     /// An engine looks for the next live key, and reads all erased ones on its way.

@@ -22,8 +22,8 @@ package protocol ConsensusEnvironment: BasicEnvironment {
     func submit(_ transaction: StoreTransaction, sync: Bool, completion: @escaping (StoreError?) -> Void)
     /// Frees the space of overwritten and erased values, of some prefixes or of the whole store.
     func compact(prefixes: [String]?, completion: @escaping (StoreError?) -> Void)
-    /// Whether a compaction has recently stopped for lack of space.
-    var lacksSpaceToCompact: Bool { get }
+    /// The unreadable block that has stopped the store's compactions; nil while they run.
+    var compactionFault: StoreError? { get }
     /// The sizes of the store and of its disk.
     func dataStatistics() -> DataStats
     /// The timing of the store's recent writes.
@@ -77,7 +77,7 @@ extension ConsensusEnvironment {
     package func shutDownAsRemoved(_ reason: String) { shutDown(reason) }
     package var storeForCopies: any KeyValueReader { store }
     package var repairObstacle: RepairObstacle? { nil }
-    package var lacksSpaceToCompact: Bool { false }
+    package var compactionFault: StoreError? { nil }
     package var diskActivity: DiskActivity { DiskActivity() }
     package func probeDisk() -> DiskActivity? { nil }
 

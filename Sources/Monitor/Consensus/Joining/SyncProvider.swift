@@ -29,6 +29,8 @@ final class SyncProvider: MemberComponent {
 
     func serves(_ peer: EntityAddressVector) -> Bool { copies.values.contains { $0.peer == peer } }
 
+    var peers: Set<EntityAddressVector> { Set(copies.values.map(\.peer)) }
+
     func removeAll() { copies = [:] }
 
     func sendCookie(_ message: MMonSync, _ session: MonitorPeer) {
@@ -88,9 +90,16 @@ final class SyncProvider: MemberComponent {
     /// not needed that part, so it keeps running until it can be spared.
     private func abort(_ cookie: UInt64, _ peer: MonitorPeer, after error: any Error) {
         copies[cookie] = nil
-        member.push(MMonSync(op: .noCookie, cookie: cookie), to: peer)
-        member.clusterLog(.error, "mon.\(member.name) cannot read its store for a peer's copy: \(error)")
-        member.repair.plan(.partlyUnreadable)
+        let refuse = { [member] in member.push(MMonSync(op: .noCookie, cookie: cookie), to: peer) }
+        // ceph-mon starts again as soon as it is refused, and each attempt reads the store up to the same block.
+        if member.storeFault.error == nil {
+            refuse()
+        } else {
+            _ = environment.schedule(after: .seconds(1)) { [member] in
+                if member.state != .shutdown { member.turn(refuse) }
+            }
+        }
+        member.storeFault.note(error, failingTo: "read its store for a peer's copy")
     }
 
     /// Begins a chunk with the Paxos versions that the peer lacks.

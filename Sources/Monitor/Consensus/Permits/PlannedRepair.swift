@@ -11,9 +11,10 @@ final class PlannedRepair: MemberComponent {
     private static let retryDelay = Duration.seconds(600)
 
     unowned let member: QuorumMember
-    private var wanted: StoreChange?
+    private(set) var wanted: StoreChange?
     private var notBefore = Duration.zero
-    private var hasReportedObstacle = false
+    /// Why the wanted repair cannot begin. The first text is kept, because its figures would change with each commit.
+    private(set) var obstacle: String?
 
     init(member: QuorumMember) { self.member = member }
 
@@ -25,22 +26,33 @@ final class PlannedRepair: MemberComponent {
     }
 
     func plan(_ change: StoreChange) {
-        if wanted != .diverged { wanted = change }
+        want(change)
         tick()
+    }
+
+    /// Like ``plan(_:)``, but waits for the next tick.
+    func want(_ change: StoreChange) {
+        if wanted != .diverged { wanted = change }
+    }
+
+    func cancel(_ change: StoreChange) {
+        guard wanted == change else { return }
+        wanted = nil
+        obstacle = nil
     }
 
     func postpone() { (wanted, notBefore) = (.partlyUnreadable, environment.monotonicTime + Self.retryDelay) }
 
     func tick() {
-        guard wanted != nil, member.isInQuorum, environment.monotonicTime >= notBefore,
-            member.tunables.selfRepair
+        guard wanted != nil, member.isInQuorum, environment.monotonicTime >= notBefore, member.canRepairItself
         else { return }
-        if let obstacle = environment.repairObstacle {
-            guard case .lasting(let reason) = obstacle, !hasReportedObstacle else { return }
+        if let found = environment.repairObstacle {
+            guard case .lasting(let reason) = found, obstacle == nil else { return }
             member.clusterLog(.error, "mon.\(member.name) cannot replace its store: \(reason)")
-            hasReportedObstacle = true
+            obstacle = reason
             return
         }
+        obstacle = nil
         member.permits.request(.repair) { [unowned self] in
             if let wanted { member.exit(for: wanted) }
         }

@@ -131,9 +131,8 @@ package final class StoreScrub {
 
     /// The quorum may depend on this monitor, which so far has not needed that part, so it runs until it can be spared.
     private func giveUp(after error: any Error) {
-        member.clusterLog(.error, "mon.\(member.name) cannot read its store for a scrub: \(error)")
         if isRunning { end() }
-        member.repair.plan(.partlyUnreadable)
+        member.storeFault.note(error, failingTo: "read its store for a scrub")
     }
 
     func handle(_ message: MMonScrub, from peer: Int) {

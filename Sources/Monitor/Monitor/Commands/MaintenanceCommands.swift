@@ -12,6 +12,7 @@ enum MaintenanceCommands {
             monitor.environment.compact(prefixes: nil) { error in
                 monitor.turn {
                     if let error { return call.reply(CommandReply(CommandError(.input, "\(error)"))) }
+                    monitor.member.storeFault.tryAgainNow()
                     let seconds = (monitor.environment.monotonicTime - began).inSeconds
                     let text = CephNumber.general(seconds)
                     let engine = monitor.options.string(.mon_keyvaluedb)

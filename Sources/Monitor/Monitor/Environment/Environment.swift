@@ -10,6 +10,12 @@ import NIOCore
 /// monitor.
 package protocol Environment: ConsensusEnvironment {
 
+    /// `mon_data`, for the commands that health checks advise.
+    var dataDirectory: String { get }
+    /// For how long compactions have been stopping for lack of space; nil if none has recently.
+    var compactionShortage: Duration? { get }
+    /// The tasks of this process that keep failing, each with its cause and its fix.
+    var impairments: [String] { get }
     /// The paths of the corrupt stores that self-repair has replaced and kept.
     func corruptStores() -> [String]
     /// Where the store is and how to get it back, if the monitor runs on a scratch copy.
@@ -64,6 +70,9 @@ extension Environment {
     package func silence(of connection: ConnectionID) -> Duration? { nil }
     package var unsentBytes: Int { 0 }
 
+    package var dataDirectory: String { "DIR" }
+    package var compactionShortage: Duration? { nil }
+    package var impairments: [String] { [] }
     package func corruptStores() -> [String] { [] }
     package func scratchWarning() -> String? { nil }
 }

@@ -6,6 +6,9 @@ import MonitorStore
 
 /// The health checks of this monitor's disk. Codes, summaries and the start of each detail are Ceph's.
 struct DiskHealth: MonitorComponent {
+    /// A store whose compactions have kept stopping for this long grows without limit. One that is refused on request need not.
+    private static let lastingShortage = Duration.seconds(300)
+
     let monitor: Monitor
 
     func check(_ next: inout HealthCheckMap) {
@@ -25,12 +28,15 @@ struct DiskHealth: MonitorComponent {
     private func checkFreeSpace(_ stats: DataStats, _ next: inout HealthCheckMap) {
         // An environment that cannot measure its disk reports 0.
         guard stats.bytesTotal > 0 else { return }
-        let (percent, isShort) = (Int(stats.availablePercent), environment.lacksSpaceToCompact)
+        let percent = Int(stats.availablePercent)
+        // More space would not let a corrupt store be compacted.
+        let shortage =
+            monitor.member.storeFault.error?.provesCorruption == true ? nil : environment.compactionShortage
+        let isShort = shortage != nil
         let detail =
             "mon.\(monitor.name) has \(percent)% avail (\(Self.rounded(stats.bytesAvailable)) free, store of "
-            + "\(Self.rounded(stats.storeStats.bytesTotal)))"
-            + (isShort ? "; a compaction has stopped for lack of space" : "")
-        if percent <= monitor.options.int(.mon_data_avail_crit) {
+            + "\(Self.rounded(stats.storeStats.bytesTotal)))" + (isShort ? "; \(shortageText)" : "")
+        if percent <= monitor.options.int(.mon_data_avail_crit) || shortage ?? .zero >= Self.lastingShortage {
             next.add(
                 "MON_DISK_CRIT", .error, "mon%plurals% %names% %isorare% very low on available space",
                 count: 1, detail: [detail])
@@ -39,6 +45,11 @@ struct DiskHealth: MonitorComponent {
                 "MON_DISK_LOW", .warning, "mon%plurals% %names% %isorare% low on available space", count: 1,
                 detail: [detail])
         }
+    }
+
+    private var shortageText: String {
+        "a compaction has stopped for lack of space: free some, or stop the monitor and run "
+            + "'monstore-tool \(Escape.shellWord(environment.dataDirectory)) compact'"
     }
 
     /// Rounds down to whole MiB. Each change of a detail is a commit, which would change a finer figure again.

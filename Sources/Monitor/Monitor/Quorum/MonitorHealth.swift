@@ -12,6 +12,7 @@ struct MonitorHealth: MonitorObservations, MonitorComponent {
     var memberChecks: HealthCheckMap {
         var checks = HealthCheckMap()
         DiskHealth(monitor: monitor).check(&checks)
+        FaultHealth(monitor: monitor).check(&checks)
         checkOwnDiskSpeed(&checks)
         checkSessions(&checks)
         checkReclaims(&checks)

@@ -12,9 +12,12 @@ package enum AdmittedSenders { case all, allButOSDs, monitors }
 /// keeps each sender's requests in order.
 final class TurnRunner: MonitorComponent {
     private static let slice = Duration.milliseconds(15)
+    /// A turn with this many steps feeds itself, and would never end. A step is a retry, or the actions of one phase.
+    private static let mostSteps = 200_000
 
     unowned let monitor: Monitor
     private var isInTurn = false
+    private var steps = 0
     private var durations = LongestTurn()
     /// Requests that were waiting and are due for another attempt. Bounded by the senders' budgets (`MemoryBudget`).
     private var retries = Deque<Request>()
@@ -23,6 +26,7 @@ final class TurnRunner: MonitorComponent {
     private var postponedOSDRetries = Deque<Request>()
     private var postponedActions = Deque<() -> Void>()
     private var isResumeScheduled = false
+    private var mustSortRetries = false
     private var profile = TurnProfile(at: .zero)
     /// The actions to run at the end of the turn, by phase.
     private var endOfTurn = [[() -> Void]](repeating: [], count: TurnPhase.allCases.count)
@@ -34,12 +38,22 @@ final class TurnRunner: MonitorComponent {
     func run(_ body: () -> Void) {
         guard !isInTurn else { return body() }
         isInTurn = true
+        steps = 0
         let environment = environment
         profile = TurnProfile(at: environment.monotonicTime)
         body()
-        while runNext() {}
+        while takeStep(), runNext() {}
+        if steps > Self.mostSteps {
+            _ = monitor.member.require(false, "every turn ends", "one has taken \(Self.mostSteps) steps")
+        }
         isInTurn = false
         finish(at: environment.monotonicTime)
+    }
+
+    /// - Returns: false if the turn must be cut off.
+    private func takeStep() -> Bool {
+        steps += 1
+        return steps <= Self.mostSteps
     }
 
     private func finish(at now: Duration) {
@@ -86,7 +100,7 @@ final class TurnRunner: MonitorComponent {
     /// their time.
     private func dispatchForOneSlice(_ next: () -> Request?) {
         let end = environment.monotonicTime + Self.slice
-        while environment.monotonicTime <= end, let request = next() {
+        while environment.monotonicTime <= end, takeStep(), let request = next() {
             MessageDispatcher(monitor: monitor).dispatch(request)
         }
     }
@@ -102,7 +116,14 @@ final class TurnRunner: MonitorComponent {
         }
     }
 
+    /// Makes the requests that this turn wakes run in the order of their arrival. During an election they wait in several queues.
+    func restoreOrderOfArrival() { mustSortRetries = true }
+
     private func runNext() -> Bool {
+        if mustSortRetries {
+            retries.sort { $0.received < $1.received }
+            mustSortRetries = false
+        }
         if !retries.isEmpty {
             dispatchForOneSlice { retries.popFirst() }
             postponeRetries()

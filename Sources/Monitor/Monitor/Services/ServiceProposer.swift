@@ -49,6 +49,9 @@ final class ServiceProposer: MonitorComponent {
                         service,
                         try service.encodeProposal(checkingCountersOf: monitor.member.prefixesWithCounters)
                     ))
+                service.failingTasks[.proposing] = nil
+            } catch let error as StoreError {
+                return monitor.fail("service \(service.name) cannot read the store: \(error)")
             } catch {
                 let rejected = reject(service, error)
                 proposals.removeAll { proposal in rejected.contains { $0 === proposal.service } }
@@ -84,7 +87,11 @@ final class ServiceProposer: MonitorComponent {
                         .invalid, "refused, because the resulting map could not be decoded: \(error)"))
         }
         for service in rejected { service.forgetChanges(thenAlone: requests.count > 1 ? requests.count : 0) }
-        monitor.clusterLog(.error, report)
+        // Changes without a request come from a tick, and the next tick makes them again.
+        let isRepeated =
+            requests.isEmpty && service.failingTasks.updateValue("\(error)", forKey: .proposing) != nil
+        // The line would be the log service's next proposal, and could fail in the same way.
+        if !isRepeated, service !== monitor.services.log { monitor.clusterLog(.error, report) }
         return rejected
     }
 }

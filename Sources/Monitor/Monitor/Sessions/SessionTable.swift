@@ -139,10 +139,7 @@ final class SessionTable: MonitorComponent {
     /// out of the quorum for too long (`Monitor::tick`).
     func tick() {
         monitor.formerAddressKeeper.tick()
-        if monitor.isInQuorum {
-            let members = monmap.monitors.values.map(\.publicAddresses)
-            environment.giveUpMonitors(except: monitor.member.prober.extraPeers.union(members))
-        }
+        if monitor.isInQuorum { environment.giveUpMonitors(except: monitor.member.neededPeers) }
         let now = environment.monotonicTime
         let isOutForTooLong = isOutForTooLong
         let expired = sessions.values.filter { session in

@@ -1,5 +1,6 @@
 import CephCommon
 import Monitor
+import MonitorServices
 import NIOCore
 
 /// The metrics in Prometheus's text format.
@@ -65,6 +66,7 @@ final class Metrics {
         add(
             "corrupt_stores", "Corrupt stores that self-repair has replaced and kept.", "gauge",
             [" \(monitor.environment.corruptStores().count)"])
+        add("health_check", "1 for each health check of the monitors that fails.", "gauge", healthChecks)
         let data = monitor.environment.dataStatistics()
         add(
             "\(counters.engine.rawValue)_bytes", "Size of the database.", "gauge",
@@ -85,6 +87,17 @@ final class Metrics {
             }
         }
         return lines.joined(separator: "\n") + "\n"
+    }
+
+    /// A monitor outside the quorum knows only an old report.
+    private var healthChecks: [String] {
+        guard monitor.isInQuorum else { return [] }
+        return monitor.services.health.report.checks.checks.compactMap { code, check in
+            guard code.hasPrefix("MON_"),
+                code.allSatisfy({ $0.isASCII && ($0.isUppercase || $0.isNumber || $0 == "_") })
+            else { return nil }
+            return "{code=\"\(code)\",severity=\"\(check.severity == .error ? "error" : "warning")\"} 1"
+        }
     }
 
     /// Builds a metric name such as `throttle_mon_client_bytes_val`, replacing characters that Prometheus

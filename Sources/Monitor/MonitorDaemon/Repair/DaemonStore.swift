@@ -7,12 +7,12 @@ final class DaemonStore {
     /// The outcome of the previous run in this process.
     enum Handover {
         case none
-        /// The store turned out to be corrupt, for this reason.
-        case corrupt(String)
+        /// The monitor cannot run on its store, for this reason.
+        case corrupt(StoreError)
         /// A part of the store that the monitor has not needed is unreadable, for this reason.
-        case partlyUnreadable(String)
+        case partlyUnreadable(StoreError)
         /// The repair of a partly unreadable store made no progress, so the monitor runs on that store.
-        case postponed
+        case postponed(StoreError)
         /// The store was read completely after all, so the error has passed.
         case intact
         /// The store was replaced; this line goes to the cluster log.
@@ -24,7 +24,7 @@ final class DaemonStore {
     let repair: SelfRepair?
     let handover: Handover
     /// The corruption that the start found in a table, if the monitor runs on its store until it has a permit to replace it.
-    private(set) var badTable: String?
+    private(set) var badTable: StoreError?
     private let files: RepairFiles
     private let name: String
 
@@ -32,9 +32,9 @@ final class DaemonStore {
         (files, name) = (RepairFiles(directory: configuration.dataDirectory), configuration.id)
         self.handover = handover
         do {
-            if case .corrupt(let cause) = handover { throw StoreError(.corruption, cause) }
+            if case .corrupt(let cause) = handover { throw cause.asUnusable }
             if case .partlyUnreadable(let cause) = handover {
-                throw StoreVerification.BadTable(description: cause)
+                throw StoreVerification.BadTable(cause: cause)
             }
             let tableTime =
                 if case .postponed = handover { Duration.zero } else { StoreVerification.tableTime }
@@ -42,10 +42,10 @@ final class DaemonStore {
             (database, repair, badTable) = (opened.store, nil, opened.badTable)
         } catch let error as StoreVerification.BadTable {
             let repair = try SelfRepair(
-                of: configuration, cause: error.description, canGoBack: !configuration.commandLine.forceSync)
+                of: configuration, cause: error.cause, canGoBack: !configuration.commandLine.forceSync)
             (database, self.repair) = (repair.store, repair)
         } catch let error as StoreError where error.kind == .corruption {
-            let repair = try SelfRepair(of: configuration, cause: error.description, canGoBack: false)
+            let repair = try SelfRepair(of: configuration, cause: error, canGoBack: false)
             (database, self.repair) = (repair.store, repair)
         }
     }
@@ -54,7 +54,7 @@ final class DaemonStore {
     private static func openDespiteBadTable(
         _ configuration: DaemonConfiguration, _ files: RepairFiles, tableTime: Duration, _ log: FileLog
     )
-        throws -> (store: GuardedStore, badTable: String?)
+        throws -> (store: GuardedStore, badTable: StoreError?)
     {
         do {
             return (try open(configuration, files, tableTime: tableTime, log), nil)
@@ -64,9 +64,9 @@ final class DaemonStore {
             // An engine may refuse to open a store with that table, and a rewrite needs every block. The monitor then has no
             // store to go back to.
             guard let store = try? open(configuration, files, tableTime: .zero, log) else {
-                throw StoreError(.corruption, error.description)
+                throw error.cause.asUnusable
             }
-            return (store, error.description)
+            return (store, error.cause)
         }
     }
 
@@ -93,9 +93,11 @@ final class DaemonStore {
 
     /// Closes the store after the monitor has stopped.
     /// - Parameter change: what the monitor asked for when it stopped.
+    /// - Parameter fault: the unreadable part of the store that the monitor knew of.
     /// - Parameter isStopping: whether the process has been asked to exit.
     /// - Returns: the start of the next run; nil if the process is to exit.
-    func close(for change: StoreChange?, isStopping: () -> Bool) async throws -> Handover? {
+    func close(for change: StoreChange?, fault: StoreError?, isStopping: () -> Bool) async throws -> Handover?
+    {
         let corruption = database.corruption ?? (repair == nil ? nil : database.compactionFault)
         if change == .diverged { try files.noteDivergence() }
         guard repair != nil || change != nil || corruption != nil else { return nil }
@@ -105,15 +107,13 @@ final class DaemonStore {
                 "cannot close \(database.path) for self-repair: it is still in use; start the monitor again")
         }
         if change == .partlyUnreadable, corruption == nil {
-            return .partlyUnreadable(
-                badTable ?? database.compactionFault?.description
-                    ?? "it could not be read for a scrub or a peer's copy")
+            return fault.map(Handover.partlyUnreadable) ?? .intact
         }
-        guard let repair else { return .corrupt((corruption ?? files.divergence).description) }
+        guard let repair else { return .corrupt(corruption ?? files.divergence) }
         if change == .rebuilt, corruption == nil { return .repaired(try repair.finish(for: name)) }
         repair.abandon()
         if repair.hasFoundStoreIntact { return .intact }
-        if change == .abandoned { return .postponed }
+        if change == .abandoned { return .postponed(repair.cause) }
         guard let corruption else { return nil }
         throw UsageError("self-repair failed: the new copy is corrupt too: \(corruption); replace the disk")
     }

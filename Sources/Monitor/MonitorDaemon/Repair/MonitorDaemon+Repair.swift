@@ -2,6 +2,7 @@ import CephAuth
 import CephCluster
 import CephEncoding
 import Monitor
+import MonitorStore
 import NIOCore
 import NIOPosix
 
@@ -14,26 +15,27 @@ extension MonitorDaemon {
         store.onCorruption { [ended] in ended.succeed(nil) }
         environment.onRestart = { [weak self] change in
             self?.storeChange = change
+            self?.storeFault = self?.monitor?.member.storeFault.error
             self?.requestEnd()
         }
         environment.unguardedStore = { store.unguarded }
-        if case .postponed = daemonStore.handover {
+        if case .postponed(let cause) = daemonStore.handover {
             log.note(
                 "self-repair found no quorum with an intact store; running on the old store for now",
                 level: -1)
             monitor.member.postponeRepair()
+            monitor.member.storeFault.note(cause)
         }
         if let cause = daemonStore.badTable {
             log.note(
-                "the store is corrupt: \(cause). Self-repair begins when the quorum can spare this monitor; "
-                    + "where it never can, plan a stop for 'monstore-tool \(configuration.dataDirectory) repair'",
+                "the store \(cause.verdict): \(cause). The monitor runs on it; 'ceph health detail' has the next step",
                 level: -1)
-            monitor.member.planRepair()
+            monitor.member.storeFault.note(cause)
         }
         if case .intact = daemonStore.handover { log.note("the store is readable again, and intact") }
         guard let repair = daemonStore.repair else { return }
         log.note(
-            "the store is corrupt: \(repair.cause). Self-repair copies a new one as soon as the other monitors have "
+            "the store \(repair.cause.verdict): \(repair.cause). Self-repair copies a new one as soon as the other monitors have "
                 + "a quorum. If they cannot form one, \(repair.advice)", level: -1)
         monitor.rebuildStore(advice: repair.advice, canGoBack: repair.canGoBack)
         // If only the engine finds the corruption, the growing delay lets a copy begin sooner or later.
@@ -59,32 +61,15 @@ extension MonitorDaemon {
 
     /// Must be called on the loop, once the monitor has started. Keeps the files current that a repair will need.
     func keepRepairSettings(of monitor: Monitor) {
-        guard daemonStore.repair == nil else { return }
+        guard daemonStore.repair == nil, let environment else { return }
         if case .repaired(let line) = daemonStore.handover {
             monitor.turn { monitor.clusterLog(.warn, line) }
         }
         settingsSaver = RepairSettingsSaver(
-            files: RepairFiles(directory: configuration.dataDirectory), log: log, on: loop)
+            files: RepairFiles(directory: configuration.dataDirectory), reportingTo: environment.failingTasks,
+            on: loop)
         loop.scheduleRepeatedAsyncTask(initialDelay: .zero, delay: .seconds(1)) { [weak self, loop] _ in
             self?.saveRepairSettings() ?? loop.makeSucceededVoidFuture()
-        }
-    }
-
-    /// Must be called on the loop, once the monitor has started. Plans a repair when compactions have stopped.
-    func watchCompactions() {
-        guard daemonStore.repair == nil else { return }
-        loop.scheduleRepeatedTask(initialDelay: .zero, delay: .seconds(1)) { [weak self] task in
-            guard let monitor = self?.monitor, let fault = self?.daemonStore.database.compactionFault else {
-                return
-            }
-            task.cancel()
-            monitor.turn {
-                monitor.clusterLog(
-                    .error,
-                    "mon.\(monitor.name) cannot compact its store: \(fault); the store grows until the quorum can "
-                        + "spare this monitor for self-repair, or until 'monstore-tool repair'")
-                monitor.member.planRepair()
-            }
         }
     }
 

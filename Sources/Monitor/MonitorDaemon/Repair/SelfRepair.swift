@@ -10,8 +10,8 @@ final class SelfRepair {
     /// A disk that corrupts one store after the other needs an operator, and the kept stores would fill it.
     private static let mostKeptStores = 3
 
-    /// A description of the corruption.
-    let cause: String
+    /// The corruption or the read error.
+    let cause: StoreError
     /// Whether the monitor could run on the corrupt store.
     let canGoBack: Bool
     private let isIntact = NIOLockedValueBox(false)
@@ -21,13 +21,14 @@ final class SelfRepair {
     private let exchange: StoreExchange
 
     /// - Throws: ``UsageError`` with the cause and the operator's next step, if this monitor cannot repair itself.
-    init(of configuration: DaemonConfiguration, cause: String, canGoBack: Bool) throws {
+    init(of configuration: DaemonConfiguration, cause: StoreError, canGoBack: Bool) throws {
         self.canGoBack = canGoBack
         let files = RepairFiles(directory: configuration.dataDirectory)
         let monmap = try Self.monMap(for: configuration, files) { obstacle in
             UsageError(
-                "the store in \(files.directory) is corrupt: \(cause). Self-repair is not possible: \(obstacle). "
-                    + "The store was not replaced; \(Self.advice(files))")
+                "the store in \(files.directory) \(cause.verdict): \(cause). Self-repair is not possible: \(obstacle). "
+                    + "The store was not replaced; \(StoreAdvice(directory: files.directory).repair(after: cause))"
+            )
         }
         exchange = try files.beginExchange()
         var options = StoreOptions(configuration.options)
@@ -105,12 +106,8 @@ final class SelfRepair {
         }
     }
 
-    private static func advice(_ files: RepairFiles) -> String {
-        "run 'monstore-tool \(files.directory) check', then 'monstore-tool \(files.directory) repair'"
-    }
-
     /// Advice for the operator while this monitor waits for a quorum.
-    var advice: String { "stop this monitor and \(Self.advice(files))" }
+    var advice: String { "stop this monitor and \(StoreAdvice(directory: files.directory).repair)" }
 
     /// Replaces the corrupt store. The copy must be complete and closed.
     /// - Returns: a line for the cluster log.

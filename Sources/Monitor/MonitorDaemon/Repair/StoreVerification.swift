@@ -8,7 +8,10 @@ enum StoreVerification {
     static let tableTime = Duration.seconds(5)
 
     /// Corruption in a table. Every read verifies its block, so a monitor can run until it needs that block.
-    struct BadTable: Error, CustomStringConvertible { let description: String }
+    struct BadTable: Error, CustomStringConvertible {
+        let cause: StoreError
+        var description: String { cause.description }
+    }
 
     /// A hole that a power loss has left in writes that were never synced, and so never acknowledged.
     static func unsyncedTail(of directory: MonitorDirectory, in dataDirectory: String) -> LogHole? {
@@ -57,9 +60,20 @@ enum StoreVerification {
             if tableTime > .zero { try readTables(of: logs.snapshot, until: .now + tableTime) }
             return files.lastSequence
         } catch let error as StoreError where error.meansLostData {
-            throw StoreError(.corruption, error.description)
+            throw error.asUnusable
         } catch let error as StoreError where error.kind == .unsupported {
             return nil
+        }
+    }
+
+    /// The first part of a store that is corrupt or unreadable; nil if none is found in time.
+    static func fault(in dataDirectory: String) -> StoreError? {
+        do {
+            try readTables(of: SnapshotStore(path: "\(dataDirectory)/store.db"), until: .now + tableTime)
+            return nil
+        } catch {
+            let cause = (error as? BadTable)?.cause ?? error as? StoreError
+            return cause?.meansLostData == true ? cause : nil
         }
     }
 
@@ -67,7 +81,7 @@ enum StoreVerification {
         do {
             try store.forEach { _, _, _ in ContinuousClock.now < deadline }
         } catch let error as StoreError where error.meansLostData {
-            throw BadTable(description: error.description)
+            throw BadTable(cause: error)
         }
     }
 }

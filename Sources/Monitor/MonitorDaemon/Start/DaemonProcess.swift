@@ -53,7 +53,9 @@ final class DaemonProcess: Sendable {
                 state.withLockedValue { $0.daemon = daemon }
                 signals = signals ?? handleSignals()
                 let outcome = try await run(daemon)
-                let next = try await daemon.daemonStore.close(for: daemon.storeChange) {
+                let next = try await daemon.daemonStore.close(
+                    for: daemon.storeChange, fault: daemon.storeFault
+                ) {
                     state.withLockedValue { $0.isStopping }
                 }
                 guard let next else { return finish(try outcome.get()) }

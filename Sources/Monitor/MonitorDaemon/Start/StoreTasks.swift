@@ -222,9 +222,9 @@ enum StoreTasks {
         guard stats.bytesTotal > 0, Int(stats.availablePercent) <= least else { return }
         throw UsageError(
             "the file system of \(directory) has only \(stats.availablePercent)% free "
-                + "(\(CephUnits.bytes(stats.bytesAvailable))), and a full disk would prevent repairs. Free some space: "
-                + "'monstore-tool \(directory) compact' reclaims unused space in the store. "
-                + "To start anyway, pass --mon-data-avail-crit=0",
+                + "(\(CephUnits.bytes(stats.bytesAvailable))), and a full disk would prevent repairs. "
+                + StoreAdvice(directory: directory).fullDisk(with: StoreVerification.fault(in: directory))
+                + ". To start anyway, pass --mon-data-avail-crit=0",
             status: Errno.noSpace.rawValue)
     }
 
@@ -259,7 +259,12 @@ enum StoreTasks {
     private static func inject(_ map: inout MonMap, into store: any DatabaseStore) throws {
         let last = try store.version(.lastCommitted(StorePrefix.monMap)) ?? 0
         // An unreadable map is a reason to inject one.
-        if last > 0, let old = try? MonMap.stored(in: store) { map.keepCiphers(of: old) }
+        if last > 0, let old = try? MonMap.stored(in: store) {
+            map.keepCiphers(of: old)
+            // The store's records have the encodings of the old map's release, which an older monmaptool does not know.
+            map.minMonRelease = max(map.minMonRelease, old.minMonRelease)
+            map.persistentFeatures.formUnion(old.persistentFeatures)
+        }
         // Use an epoch above all existing ones, so that none is overwritten.
         map.epoch = max(1, UInt32(clamping: last + 1))
         var transaction = StoreTransaction()

@@ -2,6 +2,7 @@ import CephEncoding
 import Dispatch
 import MonitorStore
 import NIOConcurrencyHelpers
+import SystemSupport
 
 /// Writes to the store on a dedicated queue. Queued writes are batched, with a single sync for the batch.
 ///
@@ -129,8 +130,9 @@ final class StoreWriter: Sendable {
 
     private func compactNext() {
         store.counters.queuedCompactions.subtract()
-        // After a shortage, each attempt would fill the free space again.
-        guard let range = ranges.withLockedValue({ $0.next() }), !store.counters.compactionSpace.isShort
+        // After a shortage, each attempt would fill the free space again. After a fault, the monitor decides when to try again.
+        guard let range = ranges.withLockedValue({ $0.next() }), !store.counters.compactionSpace.isShort,
+            store.counters.compactionFault.error == nil
         else { return }
         let began = ContinuousClock.now
         // A compaction changes no value. If the disk has failed, the next write reports the error.
@@ -144,6 +146,8 @@ final class StoreWriter: Sendable {
             return nil
         } catch let error as StoreError {
             return error
+        } catch let error as SystemError {
+            return StoreError(error)
         } catch {
             return StoreError(.inputOutput, "\(error)")
         }

@@ -222,7 +222,9 @@ package final class AuthService: ServiceState, PaxosService {
         var replaced = false
         do {
             replaced = try replaceKeys(usedPending: usedPendingKeys)
+            failingTasks[.promotingKeys] = nil
         } catch {
+            failingTasks[.promotingKeys] = "\(error)"
             environment.log(
                 -1, .mon, "cannot promote the pending keys that clients have used: \(error); will retry")
         }

@@ -16,6 +16,7 @@ extension PaxosService {
         isJoint = false
         isProposing = false
         hasPending = false
+        failingTasks = [:]
         (isTickDue, isTickWaiting) = (false, false)
         (marks, changers, singleRounds) = ([], [], 0)
         for action in waitingForFinishedProposal.takeAll() + waitingForCommit.takeAll() { action(.again) }
@@ -136,6 +137,12 @@ extension PaxosService {
         guard isProposalDue else { return }
         singleRounds = max(singleRounds, 1)
         throw .whenWriteable(self)
+    }
+
+    /// Proposes the pending changes now, and makes the current request and all later ones wait for them.
+    func waitForNextRound() throws(Retry) {
+        markProposalDue()
+        try waitForDueProposal()
     }
 
     /// Records that the current request has changed the pending state.

@@ -10,6 +10,7 @@ extension PaxosService {
 
     private func trimIfDue() {
         guard isWriteable else { return }
+        failingTasks[.trimming] = nil
         do {
             let target = try trimTarget()
             guard target >= firstCommitted, target > 0 else { return }
@@ -30,6 +31,7 @@ extension PaxosService {
             context.paxos.propose(transaction) { _ in }
         } catch {
             environment.log(0, .mon, "service \(name): trim failed: \(error)")
+            failingTasks[.trimming] = "\(error)"
         }
     }
 

@@ -4,6 +4,13 @@ import Consensus
 import MonitorStore
 import NIOCore
 
+/// Work that a leader repeats by itself, so that no client sees it fail. The raw value completes "cannot …".
+package enum PeriodicTask: String {
+    case proposing = "propose its changes"
+    case trimming = "trim its old versions"
+    case promotingKeys = "promote the pending keys that clients have used"
+}
+
 /// The state common to all services: the store prefix, version counters and proposal progress. The hooks are
 /// in ``PaxosService``.
 open class ServiceState {
@@ -39,6 +46,8 @@ open class ServiceState {
     var isTickDue = false
     /// Whether a tick will be repeated when another service becomes writeable.
     var isTickWaiting = false
+    /// The leader's periodic tasks whose last attempt has failed, with the error.
+    package var failingTasks: [PeriodicTask: String] = [:]
 
     package init(context: ServiceContext, name: String) {
         self.context = context

@@ -14,6 +14,7 @@
 #include <memory>
 #include <mutex>
 #include <utility>
+#include <vector>
 
 using leveldb::Slice;
 using leveldb::Status;
@@ -217,8 +218,18 @@ struct leveldb_files final : leveldb::EnvWrapper {
 
     // A predecessor's cursors may still read tables that the MANIFEST no longer lists.
     Status RemoveFile(const std::string &path) override {
+        if (isRetired) return Status::OK();
         bool isTable = hasSuffix(path, ".ldb") || hasSuffix(path, ".sst");
-        return isRetired || (isSuccessor && isTable) ? Status::OK() : target()->RemoveFile(path);
+        if (!isTable || !hasOpenPredecessor()) return target()->RemoveFile(path);
+        // An instance that compacts asks again after its next compaction.
+        if (isPaused) obsoleteTables.push_back(path);
+        return Status::OK();
+    }
+
+    // A paused instance creates no table after it has opened, so none of these names is in use again.
+    void removeObsoleteTables() {
+        if (hasOpenPredecessor()) return;
+        for (const auto &path : std::exchange(obsoleteTables, {})) target()->RemoveFile(path);
     }
 
     Status LockFile(const std::string &path, leveldb::FileLock **result) override {
@@ -240,30 +251,33 @@ struct leveldb_files final : leveldb::EnvWrapper {
 
     // LevelDB sleeps only to let a compaction catch up with the writes.
     void SleepForMicroseconds(int micros) override {
-        if (!isSuccessor) target()->SleepForMicroseconds(micros);
+        if (!isPaused) target()->SleepForMicroseconds(micros);
     }
 
-    void succeed(leveldb_files &predecessor) {
+    void succeed(leveldb_files &predecessor, bool pauses) {
         predecessor.isRetired = true;
         predecessor.background.waitForRunningCall();
         lock = predecessor.lock;
-        isSuccessor = true;
-        background.pause();
+        isPaused = pauses;
+        if (pauses) background.pause();
     }
 
     // LevelDB's destructor waits for the scheduled call. If that begins a compaction first, it fails at its first output.
     void prepareToClose() {
-        if (isSuccessor) isRetired = true;
+        if (isPaused) isRetired = true;
         background.resume();
     }
 
 private:
+    bool hasOpenPredecessor() const { return lock.use_count() > 1; }
+
     const std::string directory;
     ClosingFailure failure;
     BackgroundWork background;
     /// The directory's lock, which all instances of the database share.
     std::shared_ptr<leveldb::FileLock> lock;
-    bool isSuccessor = false;
+    std::vector<std::string> obsoleteTables;
+    bool isPaused = false;
     std::atomic<bool> isRetired{false};
 };
 
@@ -274,7 +288,11 @@ leveldb_files *leveldb_files_install(void *options, const char *directory) {
     return files;
 }
 
-void leveldb_files_succeed(leveldb_files *files, leveldb_files *predecessor) { files->succeed(*predecessor); }
+void leveldb_files_succeed(leveldb_files *files, leveldb_files *predecessor, bool isPaused) {
+    files->succeed(*predecessor, isPaused);
+}
+
+void leveldb_files_remove_obsolete_tables(leveldb_files *files) { files->removeObsoleteTables(); }
 
 void leveldb_files_prepare_to_close(leveldb_files *files) { files->prepareToClose(); }
 

@@ -99,15 +99,25 @@ thread_local Purpose nextFile = Purpose::other;
 /// second, and stop the writes when too many tables wait for it.
 class Brake {
 public:
+    explicit Brake(bool isOffByOption) : isOffByOption(isOffByOption) {}
+
     void noteUnreadable(const Status &error) {
         std::lock_guard<std::mutex> guard(lock);
-        if (cause.empty()) cause = error.ToString();
+        if (cause.empty() || error.IsCorruption()) cause = error.ToString();
+        isWanted = true;
         applyIfDue();
     }
 
-    const char *firstCause() {
+    char *takeCause() {
         std::lock_guard<std::mutex> guard(lock);
-        return cause.empty() ? nullptr : cause.c_str();
+        return cause.empty() ? nullptr : strdup(std::exchange(cause, "").c_str());
+    }
+
+    void release() {
+        std::lock_guard<std::mutex> guard(lock);
+        // Another compaction may have failed meanwhile.
+        isWanted = !cause.empty();
+        applyIfDue();
     }
 
     void attach(DB *opened) {
@@ -124,14 +134,20 @@ public:
 private:
     // SetOptions waits for a stopped write, which only the end of a compaction wakes. So it needs a thread of its own.
     void applyIfDue() {
-        if (!database || cause.empty() || applying.joinable()) return;
-        applying = std::thread(
-            [database = database] { database->SetOptions({{"disable_auto_compactions", "true"}}).PermitUncheckedError(); });
+        if (!database || isOffByOption || isWanted == isApplied) return;
+        isApplied = isWanted;
+        applying = std::thread([database = database, isOn = isWanted, previous = std::move(applying)]() mutable {
+            if (previous.joinable()) previous.join();
+            database->SetOptions({{"disable_auto_compactions", isOn ? "true" : "false"}}).PermitUncheckedError();
+        });
     }
 
+    const bool isOffByOption;
     std::mutex lock;
     std::string cause;
     DB *database = nullptr;
+    bool isWanted = false;
+    bool isApplied = false;
     std::thread applying;
 };
 
@@ -192,6 +208,11 @@ public:
         return status;
     }
 
+    // RocksDB links a table only to move it into the database, and tolerates that the old name is gone. exFAT has no hard links.
+    IOStatus LinkFile(const std::string &from, const std::string &to, const IOOptions &options, IODebugContext *debug) override {
+        return target()->RenameFile(from, to, options, debug);
+    }
+
     IOStatus NewLogger(
         const std::string &path, const IOOptions &options, std::shared_ptr<Logger> *result, IODebugContext *debug) override {
         nextFile = Purpose::infoLog;
@@ -209,7 +230,8 @@ int rocksdb_library_major(void) { return ROCKSDB_MAJOR; }
 int rocksdb_library_minor(void) { return ROCKSDB_MINOR; }
 
 struct rocksdb_files {
-    explicit rocksdb_files(rocksdb_files_disk disk) : guard(disk), env(NewCompositeEnv(std::make_shared<Files>(guard))) {}
+    rocksdb_files(rocksdb_files_disk disk, const Options &options)
+        : guard(disk), brake(options.disable_auto_compactions), env(NewCompositeEnv(std::make_shared<Files>(guard))) {}
 
     Guard guard;
     Brake brake;
@@ -217,9 +239,9 @@ struct rocksdb_files {
 };
 
 rocksdb_files *rocksdb_files_install(void *options, rocksdb_files_disk disk) {
-    auto files = new rocksdb_files(disk);
     // A rocksdb_options_t is a struct whose only member is the rocksdb::Options (db/c.cc).
     auto native = static_cast<Options *>(options);
+    auto files = new rocksdb_files(disk, *native);
     native->env = files->env.get();
     native->listeners.push_back(std::make_shared<Listener>(files->brake));
     auto table = native->table_factory ? native->table_factory->GetOptions<BlockBasedTableOptions>() : nullptr;
@@ -234,7 +256,9 @@ void rocksdb_files_opened(rocksdb_files *files, void *database) { files->brake.a
 
 void rocksdb_files_prepare_to_close(rocksdb_files *files) { files->brake.detach(); }
 
-const char *rocksdb_files_compaction_fault(rocksdb_files *files) { return files->brake.firstCause(); }
+char *rocksdb_files_take_compaction_fault(rocksdb_files *files) { return files->brake.takeCause(); }
+
+void rocksdb_files_resume_compactions(rocksdb_files *files) { files->brake.release(); }
 
 void rocksdb_files_destroy(rocksdb_files *files) { delete files; }
 

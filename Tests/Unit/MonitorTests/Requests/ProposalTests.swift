@@ -85,4 +85,10 @@ import Testing
         #expect(try monitor.ask("osd crush class create", ["class": .string("ssd")]).code == 0)
         try checkAlive()
     }
+
+    @Test func `a turn that feeds itself stops the monitor instead of hanging it`() {
+        func feed() { monitor.atEndOfTurn(.encode, feed) }
+        feed()
+        #expect(world.environment.failure?.contains("every turn ends") == true)
+    }
 }

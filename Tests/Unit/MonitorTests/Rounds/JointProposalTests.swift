@@ -47,7 +47,10 @@ import Testing
         let errors = cluster.environment.clusterLog.filter { $0.priority == .error }.map(\.message)
         #expect(
             errors.contains { $0.hasPrefix("discarding the pending changes of mdsmap, osdmap") }, "\(errors)")
+        #expect(errors.count { $0.hasPrefix("discarding") } == 1)
+        #expect(cluster.monitor.services.health.report.checks.checks["MON_SERVICE_FAILING"] != nil)
         try silenceActive(for: 15)
+        #expect(cluster.monitor.services.health.report.checks.checks["MON_SERVICE_FAILING"] == nil)
         #expect(isReplaced)
     }
 

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <stdbool.h>
+
 #ifdef __cplusplus
 extern "C" {
 #endif
@@ -15,9 +17,12 @@ typedef struct leveldb_files leveldb_files;
 /// Makes the database in `directory` use this file access. `options` is a `leveldb_options_t`.
 leveldb_files *leveldb_files_install(void *options, const char *directory);
 
-/// Prepares to open a database that is open already, in an instance that neither flushes nor compacts. The predecessor
-/// keeps the lock and stays readable, but changes no more files. It must have failed, or be such a successor itself.
-void leveldb_files_succeed(leveldb_files *files, leveldb_files *predecessor);
+/// Prepares to open a database that is open already. The predecessor keeps the lock and stays readable, but changes no more
+/// files. It must have failed, or be paused. A paused instance neither flushes nor compacts.
+void leveldb_files_succeed(leveldb_files *files, leveldb_files *predecessor, bool isPaused);
+
+/// Removes the tables that a paused instance has found obsolete when it opened, unless a predecessor is still open.
+void leveldb_files_remove_obsolete_tables(leveldb_files *files);
 
 /// Call this right before the database is closed.
 void leveldb_files_prepare_to_close(leveldb_files *files);

@@ -38,9 +38,12 @@ void rocksdb_files_opened(rocksdb_files *files, void *database);
 /// Call this right before the database is closed.
 void rocksdb_files_prepare_to_close(rocksdb_files *files);
 
-/// Returns null, or the error of the first compaction that has met an unreadable block. From then on writes continue, and
-/// RocksDB starts no compaction. The text lives as long as `files`.
-const char *rocksdb_files_compaction_fault(rocksdb_files *files);
+/// Returns null, or the error of a compaction that has met an unreadable block since the last call. The caller frees the text.
+/// After such an error writes continue, and RocksDB starts no compaction by itself.
+char *rocksdb_files_take_compaction_fault(rocksdb_files *files);
+
+/// Lets RocksDB start compactions again.
+void rocksdb_files_resume_compactions(rocksdb_files *files);
 
 /// Call this only after the database is closed.
 void rocksdb_files_destroy(rocksdb_files *files);
