@@ -145,4 +145,27 @@ import Testing
         #expect(environment.memory.value(of: StoreKey("paxos", String(first - 1))) == nil)
         #expect(environment.memory.value(of: StoreKey("paxos", String(first))) != nil)
     }
+
+    /// After an election the client's requests may run again, and would take the key back through the values of their version.
+    @Test func `a version has one change of a key by each client, and keeps the order of the requests`()
+        throws
+    {
+        let (monitor, environment) = try TestEnvironment.newCluster()
+        let before = monitor.services.keyValues.lastCommitted
+        var versions: [UInt64] = []
+        monitor.isGathering = true
+        for (client, key) in [(1, "a"), (2, "a"), (1, "b"), (1, "a"), (1, "c"), (1, "a")] {
+            let session = Session(
+                connection: ConnectionID(UInt64(client)), name: EntityName(.client, Int64(client)))
+            session.caps = .allowAll
+            monitor.execute(
+                CommandArguments(prefix: "config-key set", ["key": .string(key)]), session: session
+            ) { _ in
+                versions.append(monitor.services.keyValues.lastCommitted - before)
+            }
+        }
+        monitor.isGathering = false
+        try environment.advance(by: .seconds(1))
+        #expect(versions == [1, 1, 1, 2, 2, 3])
+    }
 }

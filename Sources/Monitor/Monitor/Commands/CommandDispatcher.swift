@@ -140,9 +140,8 @@ struct CommandDispatcher: MonitorComponent {
         guard let service = command.service(monitor) else {
             return monitor.settle(request) { try command.handler(monitor, call) }
         }
-        // Only the leader decides on a write, so forward it at once. A request that was forwarded before may already have
-        // been executed, so it waits until this monitor is up to date.
-        if command.kind == .write, monitor.isPeon, request.number == nil {
+        // Only the leader decides on a write, so a peon need not read anything first.
+        if command.kind == .write, monitor.forwarder.admitsAtOnce(write: request) {
             return monitor.settle(request) { .forward }
         }
         monitor.gate.pass(

@@ -53,6 +53,7 @@ extension Monitor: ConsensusDelegate {
         paxos.waitForActive { [self] reason in
             guard reason == .ready else { return }
             forwarder.resendRouted()
+            turns.restoreOrderOfArrival()
             ReleaseChoice(monitor: self).shareDeclinedRelease()
             serviceHost.runMissedTick()
         }

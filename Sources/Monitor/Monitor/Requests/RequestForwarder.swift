@@ -29,16 +29,23 @@ final class RequestForwarder: MonitorComponent {
     private var lastUnknownMark: UInt64 = 0
     /// On the leader: the requests that peons forwarded in this election epoch.
     private var forwardsSeen = ForwardsSeen()
+    private var heldWrites = HeldWrites()
+    /// Whether the requests of earlier quorums have been passed on to this one.
+    private var hasResent = false
 
     /// Replies to commands that wait until this monitor has applied a version. Bounded like `routed`.
     private var heldReplies = Deque<(version: UInt64, send: () -> Void)>()
 
     init(monitor: Monitor) { self.monitor = monitor }
 
-    func quorumFormed() { forwardsSeen = ForwardsSeen() }
+    func quorumFormed() {
+        forwardsSeen = ForwardsSeen()
+        heldWrites.removeFinished()
+    }
 
     /// Replies to all commands that are committed. This monitor may not join a quorum again, as after its own removal.
     func quorumEnded() {
+        hasResent = false
         releaseReplies(upTo: .max)
         let committed = routed.filter { $0.value.request.committedMark != nil }.sorted { $0.key < $1.key }
         for (tid, entry) in committed where answerIfApplied(entry.request) { routed[tid] = nil }
@@ -47,6 +54,18 @@ final class RequestForwarder: MonitorComponent {
     func fullSyncStarted() { lastUnknownMark = lastRequestNumber }
 
     // MARK: The peon's side
+
+    /// Decides whether a write goes to the leader without waiting until this monitor is up to date.
+    ///
+    /// A request that was forwarded before must wait, because it may have been executed. So must its client's later writes.
+    func admitsAtOnce(write request: Request) -> Bool {
+        guard !monitor.isLeader else { return false }
+        if monitor.isPeon, hasResent, request.number == nil, !heldWrites.contains(writeOf: request.session) {
+            return true
+        }
+        heldWrites.hold(request)
+        return false
+    }
 
     /// Sends a request to the leader, which replies through this monitor (`forward_request_leader`).
     func forward(_ request: Request) {
@@ -61,6 +80,7 @@ final class RequestForwarder: MonitorComponent {
         guard !request.isLocal || request.command == nil else {
             return monitor.gate.refuse(request, CommandError(.again, "this monitor is not the leader"))
         }
+        heldWrites.release(request)
         let tid = number(request)
         request.isForwarded = true
         request.mark("forwarded to mon.\(monitor.leader)", at: environment.monotonicTime)
@@ -103,6 +123,7 @@ final class RequestForwarder: MonitorComponent {
     /// Resends unanswered requests to the leader of the new quorum (`resend_routed_requests`).
     func resendRouted() {
         guard monitor.isInQuorum else { return }
+        hasResent = true
         let waiting = routed.sorted { $0.key < $1.key }
         for (tid, entry) in waiting where entry.epoch != monitor.electionEpoch {
             routed[tid] = nil

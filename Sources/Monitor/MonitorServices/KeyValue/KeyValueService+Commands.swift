@@ -80,6 +80,7 @@ extension KeyValueService {
             guard let key = try call.arguments.string("key") else {
                 throw CommandError(.invalid, "must specify a key")
             }
+            try service.admitChange(of: key)
             return .propose(try change(service, key, call))
         }
     }

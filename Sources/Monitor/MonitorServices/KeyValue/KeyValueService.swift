@@ -16,6 +16,14 @@ package final class KeyValueService: ServiceState, PaxosService {
     /// The options of the `[mon]` section with which an empty configuration database starts.
     package var initialOptions: [BoolOption: Bool] = [:]
 
+    /// The clients that have changed the pending version, each with the key.
+    private var writes: Set<Write> = []
+
+    private struct Write: Hashable {
+        let client: EntityName
+        let key: String
+    }
+
     init(context: ServiceContext) {
         super.init(context: context, name: StorePrefix.keyValues)
     }
@@ -41,7 +49,19 @@ package final class KeyValueService: ServiceState, PaxosService {
         _ = try CephDecoder.decode(KeyValueVersion.self, from: value, named: "kv/\(lastCommitted)")
     }
 
-    package func createPending() throws { pending = KeyValueVersion() }
+    package func createPending() throws {
+        pending = KeyValueVersion()
+        writes = []
+    }
+
+    /// Lets each client change a key once per version, as ceph-mon does.
+    ///
+    /// A client, or a ceph-mon that forwards for it, resends all requests whose replies it has missed, and they run again. If one
+    /// version had several of them, the key would step back through its earlier values.
+    func admitChange(of key: String) throws(Retry) {
+        guard let session = context.scheduler.currentRequest?.session else { return }
+        if !writes.insert(Write(client: session.name, key: key)).inserted { try waitForNextRound() }
+    }
 
     package func encodePending(into transaction: inout StoreTransaction) throws {
         let version = lastCommitted + 1
