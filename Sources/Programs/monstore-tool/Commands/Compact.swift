@@ -32,9 +32,19 @@ struct Compact: ParsableCommand, StoreWritingCommand {
         let compaction = try StoreCompaction(store.directory, scratch: disk)
         do {
             try SizeReport.around("compact", store, format, compaction.run)
-        } catch let error as ToolError where error.status == CompactionShortage.status {
+        } catch let error as ToolError where error.status == SpaceShortage.status {
             compaction.noteAdvice()
             throw error
+        } catch let error as StoreError
+            where error.isUnreadableBlock && (try? store.directory)?.unfinishedMove == nil
+        {
+            let retry =
+                error.provesCorruption
+                ? "Run" : "Check the disk (dmesg), and try again. If the error lasts, run"
+            throw StoreError(
+                error.kind,
+                "cannot compact: \(error). \(retry) 'monstore-tool PATH repair --into NEW', where NEW is a new directory "
+                    + "on a disk with free space; the repaired copy is compacted too")
         }
         compaction.noteAdvice()
         compaction.noteExpansion()

@@ -21,7 +21,8 @@ struct Repair: ParsableCommand, StoreWritingCommand {
             which is correct, both are kept and reported.
 
             With --use, that copy takes the place of the store, which is kept as store.db.before-repair-N. The store must \
-            not have changed since, so stop the monitor before the repair.
+            not have changed since, so stop the monitor before the repair. If the store's disk is full, write the copy to \
+            another disk with --into; --use then keeps the old store there, inside the copy's directory.
 
             Exit status: as for 'check' on the copy.
             """)
@@ -55,7 +56,7 @@ struct Repair: ParsableCommand, StoreWritingCommand {
         let began = ContinuousClock.now
         let directory = try store.directory
         let origin = try DatabaseDirectory.fingerprint(of: directory.database)
-        let before = try CheckReport(of: directory)
+        let before = try check(directory)
         var output = Output()
         guard before.findings.contains(where: \.isRepairable) else {
             try output.line("no repairable problems found")
@@ -70,8 +71,8 @@ struct Repair: ParsableCommand, StoreWritingCommand {
         let target = into ?? path + ".repaired"
         try output.line("copying \(path) to \(target)")
         try output.flush()
-        let salvaged = try copy(directory, to: target, before, &output)
-        let (report, lost) = try repair(target, of: directory, salvaged, &output)
+        let salvaged = try writing(to: target) { try copy(directory, to: target, before, &output) }
+        let (report, lost) = try writing(to: target) { try repair(target, of: directory, salvaged, &output) }
         try StoreAccess(ofDatabase: directory.database)
             .replace(RepairedCopy.originFile(in: MonitorDirectory(path: target)), with: Array(origin.utf8))
         for line in lost { try output.line("lost: \(line)") }
@@ -81,6 +82,34 @@ struct Repair: ParsableCommand, StoreWritingCommand {
         try writeNextSteps(path, target, report, isIntact: lost.isEmpty && salvaged == nil, &output)
         try output.finish()
         try report.throwExitStatus()
+    }
+
+    /// `check` has no verdict on a store with a bad sector, but the rest of that store can be copied.
+    private func check(_ directory: MonitorDirectory) throws -> CheckReport {
+        do {
+            return try CheckReport(of: directory)
+        } catch let error as StoreError where error.isUnreadableBlock {
+            Terminal.note(
+                "\(error). The copy will lack what the disk cannot read. A read error may pass, so check the disk (dmesg) before you use the copy"
+            )
+            return CheckReport(unreadable: error)
+        }
+    }
+
+    /// Adds the next step to an error that the place of the copy has caused.
+    private func writing<Result>(to target: String, _ body: () throws -> Result) throws -> Result {
+        do {
+            return try translated(body)
+        } catch let error as StoreError
+            where error.isOutOfSpace || error.code == .readOnlyFileSystem || error.code == .permissionDenied
+        {
+            let cleanup =
+                FileSystem.exists("\(target)/store.db") ? "Remove the unfinished \(target), and run" : "Run"
+            throw StoreError(
+                error.kind,
+                "cannot write the copy: \(error). \(cleanup) 'monstore-tool PATH repair --into NEW', where NEW is a new directory "
+                    + "on another disk that this user may write to")
+        }
     }
 
     /// A copy of `store.db` alone cannot fix the other files of the data directory.

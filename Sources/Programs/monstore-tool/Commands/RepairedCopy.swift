@@ -1,3 +1,4 @@
+import CephCommon
 import MonitorStore
 import StoreAnalysis
 import SystemSupport
@@ -6,7 +7,7 @@ import SystemSupport
 struct RepairedCopy {
     let copy: MonitorDirectory
     let original: MonitorDirectory
-    /// Whether the operator accepts the loss of changes that only the original has.
+    /// Whether the operator accepts the loss of changes that only the original has, and a copy that a reboot may erase.
     let acceptsLoss: Bool
 
     /// The file in a copy with the ``DatabaseDirectory/fingerprint(of:)`` that the original had before the repair read it.
@@ -16,6 +17,30 @@ struct RepairedCopy {
 
     /// - Returns: the directory that keeps the old database, and the old versions of the files that have changed.
     func install() throws -> String {
+        if try needsMove() { return try moveFromOtherDisk() }
+        do {
+            return try translated(exchange)
+        } catch let error as StoreError where error.isOutOfSpace && original.unfinishedMove == nil {
+            throw shortage.needsCopyElsewhere
+        }
+    }
+
+    private var shortage: SpaceShortage { SpaceShortage(original, repairedCopy: copy.path ?? copy.database) }
+
+    /// Whether the old store must leave its disk, because a monitor would not start with both stores there.
+    private func needsMove() throws -> Bool {
+        guard original.unfinishedMove == nil, let space = DiskSpace(of: original.database),
+            try FileStatus(of: copy.database).identity.device
+                != FileStatus(of: original.database).identity.device
+        else { return false }
+        let size = DatabaseDirectory.size(of: copy.database)
+        let needed = size + CompactionSpace.headroom
+        // mon_data_avail_crit is 5 %, and is compared with whole percents.
+        guard space.free < needed + space.total / 100 * 6 else { return false }
+        return try space.free < needed || ScratchMove.isPossible(to: original, size: size)
+    }
+
+    private func exchange() throws -> String {
         let engine = try DatabaseDirectory.engine(of: copy.database) ?? copy.engine
         let exchange = try StoreExchange(
             original, by: engine, newSuffix: "converting", keptSuffix: "before-repair")
@@ -23,14 +48,41 @@ struct RepairedCopy {
         try exchange.linkTables(of: copy.database)
         try DeferredStop.during {
             try exchange.run()
-            guard let source = copy.path, let target = original.path else { return }
-            for name in MonitorDirectory.smallFiles where name != "kv_backend" {
-                try install(
-                    "\(source)/\(name)", as: "\(target)/\(name)", keepingAs: "\(exchange.oldDatabase)/\(name)"
-                )
-            }
+            try installSmallFiles(keepingOldIn: exchange.oldDatabase)
         }
         return exchange.oldDatabase
+    }
+
+    /// Keeps the old store on the disk of the copy.
+    private func moveFromOtherDisk() throws -> String {
+        let directory = copy.path ?? FileSystem.parent(of: copy.database)
+        let scratch = ScratchDisk(path: directory, acceptsVolatile: acceptsLoss)
+        let move = try ScratchMove(to: original, through: scratch, shortage: shortage)
+        try refuseUnfitCopy()
+        let kept = StoreExchange.freeName("\(directory)/store.db.before-repair")
+        do {
+            try DatabaseDirectory.duplicate(copy.database, as: move.newDatabase)
+            try move.requireCertainSpace()
+            Terminal.note("the store's disk is too full for both stores; copying the old one to \(kept)")
+            let skipped = try DatabaseDirectory.duplicate(original.database, as: kept, skipsBadSectors: true)
+            if skipped > 0 {
+                Terminal.note("\(CephUnits.bytes(UInt64(skipped))) could not be read, and are zeros there")
+            }
+        } catch let error as StoreError where error.isOutOfSpace {
+            throw shortage.cannotKeepOldStore(in: directory)
+        }
+        try DeferredStop.during {
+            try move.run()
+            try installSmallFiles(keepingOldIn: kept)
+        }
+        return kept
+    }
+
+    private func installSmallFiles(keepingOldIn kept: String) throws {
+        guard let source = copy.path, let target = original.path else { return }
+        for name in MonitorDirectory.smallFiles where name != "kv_backend" {
+            try install("\(source)/\(name)", as: "\(target)/\(name)", keepingAs: "\(kept)/\(name)")
+        }
     }
 
     private func refuseUnfitCopy() throws {

@@ -1,7 +1,7 @@
 import MonitorStore
 import SystemSupport
 
-/// The directory of `compact --scratch`, which for a moment has the only copy of the store.
+/// The directory of `compact --scratch` or `repair --use`, which for a moment has the only copy of the store.
 struct ScratchDisk {
     let path: String
     /// Whether the operator accepts a directory that a reboot may erase.
@@ -18,7 +18,7 @@ struct ScratchDisk {
         guard !acceptsVolatile, let reason = try Self.volatility(of: path),
             try Self.volatility(of: database) == nil
         else { return }
-        let question = "\(path) \(reason), so a reboot during the compaction could lose the store. Continue?"
+        let question = "\(path) \(reason), so a reboot during the move could lose the store. Continue?"
         guard Confirmation.ask(question) != .given else { return }
         throw ToolError(
             status: 1,

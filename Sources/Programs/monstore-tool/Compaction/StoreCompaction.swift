@@ -34,7 +34,7 @@ final class StoreCompaction {
         if try fits({ try copyInPlace(mayMoveFiles: !hasStepped) }) == true { return }
         if hasStepped, directory.engine == .rocksdb { return }
         if let scratch { return try copy(through: scratch) }
-        guard hasStepped else { throw try CompactionShortage(directory).needsScratch(for: liveData()) }
+        guard hasStepped else { throw try SpaceShortage(directory).needsScratch(for: liveData()) }
         guard settings.options.leveldb.bloomSize == 0 else { return }
         Terminal.endProgress()
         Terminal.note(
@@ -137,28 +137,15 @@ final class StoreCompaction {
     // MARK: Another disk
 
     private func copy(through scratch: ScratchDisk) throws {
-        try scratch.confirmIfVolatile(for: database)
-        let shortage = CompactionShortage(directory)
-        let move = try StoreMove(directory)
-        guard try fits(move.requireSpaceForRecord) != nil else { throw shortage.cannotOverwrite }
-        let holder = try scratch.makeHolder()
-        defer { if directory.unfinishedMove == nil { try? FileSystem.removeTree(holder) } }
-        let copy = "\(holder)/store.db"
-        guard let size = try fits({ try copyLiveData(to: copy) }) else {
+        let shortage = SpaceShortage(directory)
+        let move = try ScratchMove(to: directory, through: scratch, shortage: shortage)
+        guard let size = try fits({ try copyLiveData(to: move.newDatabase) }) else {
             throw shortage.scratchIsFull(scratch.path)
         }
         // The old files are deleted before the copy has returned.
-        try StoreComparison.run(SnapshotStore(path: database), SnapshotStore(path: copy))
-        for path in [copy, holder, scratch.path] { try FileSystem.syncDirectory(path) }
-        let space = try ReclaimableSpace(database: database)
-        let needed = size + CompactionSpace.headroom
-        guard needed <= space.possible else { throw shortage.needsLargerDisk(compacted: size) }
+        try StoreComparison.run(SnapshotStore(path: database), SnapshotStore(path: move.newDatabase))
+        try move.requireLargeEnoughDisk()
         guard size < sizeToBeat ?? .max else { return }
-        guard needed <= space.certain else { throw shortage.cannotReturn(needing: needed, space) }
-        Terminal.endProgress()
-        Terminal.note(
-            "moving the store through \(holder); if this is interrupted, keep that directory and run compact again"
-        )
-        try DeferredStop.during { try move.run(from: copy) }
+        try move.run()
     }
 }
