@@ -55,6 +55,20 @@ groups:
         annotations:
           summary: The disk of the monitor at {{ $labels.instance }} has {{ $value | humanizePercentage }} free
           description: The monitor exits when the disk is full. Check the size of its store and of other files on that disk, such as logs.
+      - alert: CephMonHealthError
+        expr: max by (code) (ceph_mon_health_check{job="ceph-mon", severity="error", code!="MON_SCRUB_MISMATCH"}) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: The monitors report {{ $labels.code }}
+          description: A store may be corrupt, unreadable or growing without limit. Run ceph health detail, which gives the cause and the fix.
+      - alert: CephMonHealthWarning
+        expr: max by (code) (ceph_mon_health_check{job="ceph-mon", severity="warning", code!~"MON_DOWN|MON_STORE_REPAIRED"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The monitors report {{ $labels.code }}
+          description: Run ceph health detail.
       - alert: CephMonStoreRepaired
         expr: ceph_mon_corrupt_stores{job="ceph-mon"} > 0
         labels: {severity: warning}
