@@ -167,6 +167,7 @@ package final class Recovery {
             osdMaps: found.osds.map(\.path), old: stores, found: Set(stores).subtracting(given),
             keyrings: found.keyrings, side: settings.side, opener: opener, name: remote.displayName)
         let contents = try RescuePlan(sources, members: settings.members, dataDirectory: target.path)
+        try requireHostsCluster(contents.rescue.osdMap.fsid, from: sources)
         let monitor = RecoveredMonitor(
             contents.rescue, in: target.path, of: deployment, startCommand: settings.startCommand,
             canStart: settings.startsMonitor && (settings.root == "/" || settings.startCommand != nil))
@@ -174,6 +175,20 @@ package final class Recovery {
         return Plan(
             contents: contents, monitor: monitor,
             unsearchedHosts: contents.rescue.hostsOfUnreadOSDs.filter { !known.contains($0) })
+    }
+
+    /// If the monitor's own store is lost, the sources that were found may all be another cluster's.
+    private func requireHostsCluster(_ fsid: CephUUID, from sources: RecoverySources) throws {
+        let names = (sources.inputs.old + sources.inputs.maps).map(\.name)
+        guard settings.side.isEmpty, !names.contains(where: ([target.path] + given).contains),
+            let host = HostCluster(of: target.path, root: settings.root), host.fsid != fsid,
+            let name = names.first
+        else { return }
+        throw RecoveryError(
+            .refused,
+            "nothing written: the readable sources belong to cluster \(fsid), but \(host.witness) names cluster \(host.fsid). "
+                + "Add a store, a backup or the OSDs of \(host.fsid); or, to recover \(fsid), add \(Escape.shellWord("--side=\(name)"))"
+        )
     }
 
     /// Writes the new store. Does not start the monitor.

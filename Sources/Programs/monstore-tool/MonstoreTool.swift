@@ -74,7 +74,10 @@ struct MonstoreTool: ParsableCommand {
             if let help = Overview.text(for: arguments.normalized) { return Terminal.print(help) }
             var command = try Ask.plain(arguments.normalized) ?? parseAsRoot(arguments.normalized)
             try arguments.output?.redirect(sparing: arguments.store.path)
-            (command as? any StoreWritingCommand)?.adoptStoreConventions()
+            if let writer = command as? any StoreWritingCommand {
+                writer.adoptStoreConventions()
+                try writer.refuseLostLog()
+            }
             if let warning = arguments.store.path.flatMap({ try? MonitorDirectory(path: $0) })?.scratchWarning
             {
                 Terminal.note("warning: \(warning)")

@@ -53,7 +53,7 @@ extension StoreChecker {
         }
 
         /// The losses that only the directory shows, so that a copy of the keys hides them.
-        var losses: [Finding] { [checkLog(), checkDroppedTables()].compactMap(\.self) }
+        package var losses: [Finding] { [lostLog, checkDroppedTables()].compactMap(\.self) }
 
         private func fileFindings(release: CephRelease) -> [Finding] {
             [checkBackend(), checkRelease(release), checkLogPosition(), checkKeyring()].compactMap(\.self)
@@ -122,7 +122,8 @@ extension StoreChecker {
             return UInt64(String(decoding: digits, as: UTF8.self)) != nil
         }
 
-        private func checkLog() -> Finding? {
+        /// The loss of the last commits, of which an engine leaves no trace once it has opened the database.
+        package var lostLog: Finding? {
             guard let directory else { return nil }
             let synced = directory.path.flatMap { SyncedWrites(in: $0, database: directory.database) }
             // Other checks report a database that cannot be opened.
@@ -138,7 +139,8 @@ extension StoreChecker {
                 .error, "store.db", "the write-ahead log is missing, and with it the last commits",
                 fix: .advice(
                     "put the deleted *.log file back, or replace this monitor; if no other has an intact "
-                        + "store, run `monstore-tool recover`"))
+                        + "store, run `monstore-tool recover`, or accept the loss with `monstore-tool PATH repair`"
+                ))
         }
 
         /// The directory into which the repair functions of both engines move the tables that they give up.

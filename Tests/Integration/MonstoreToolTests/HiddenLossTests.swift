@@ -80,4 +80,25 @@ import Testing
         #expect(line.hasPrefix("store: warning: "))
         #expect(line.contains("mon_sync/force_sync"))
     }
+
+    @Test(arguments: [["compact"], ["set", "p", "k", "ver", "1"], ["convert", "--to", "leveldb"]])
+    func `A command that would hide a deleted log changes nothing`(command: [String]) throws {
+        let store = try copy("small-reef", withoutLog: true)
+        let before = try FileState.all(below: store).map(\.bytes)
+        let result = try Program.run(Tool.path, [store] + command)
+        #expect(
+            result.status == 65 && result.errorText.contains("put the deleted *.log file back"),
+            "\(result.errorText)")
+        #expect(try FileState.all(below: store).map(\.bytes) == before)
+    }
+
+    @Test func `Copies and monmap edits record a deleted log`() throws {
+        let store = try copy("small", withoutLog: true)
+        try Tool.run(store, "store-copy", "\(store).copy")
+        try Tool.run(store, "repair")
+        try Tool.run(store, "monmap", "--move", "a=10.0.0.7", "--yes")
+        for path in [store, "\(store).copy", "\(store).repaired"] {
+            #expect(try Tool.run(path, "check").text.contains("WARNING monitor/repair_gaps"), "\(path)")
+        }
+    }
 }

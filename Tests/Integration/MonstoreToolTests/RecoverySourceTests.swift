@@ -131,4 +131,16 @@ import Testing
         let wait = "until [ \"$(ls -A \"$0\")\" = ceph-a ]; do sleep 0.05; done"
         #expect(try Program.run("timeout", ["30", "sh", "-c", wait, "\(root)/var/lib/ceph/mon"]).status == 0)
     }
+
+    @Test func `Another cluster's store does not take the place of an emptied one`() throws {
+        let fsid = try Tool.run(store, "ask", "fsid").text
+        let other = try directory.copy(
+            of: "\(Fixtures.directory)/stores/small-reef", as: "var/lib/ceph/mon/site2-a")
+        try Program.run("sh", ["-c", "rm $0/store.db/*; mkdir -p $1/etc/ceph", store, root])
+        try "[global]\nfsid = \(fsid)\n".write(
+            toFile: "\(root)/etc/ceph/ceph.conf", atomically: true, encoding: .utf8)
+        let stopped = try recover("--yes", "--into", store)
+        #expect(stopped.status == 1 && stopped.errorText.contains("--side=\(other)"), "\(stopped.errorText)")
+        #expect(try recover("--dry-run", "--into", store, "--side=\(other)").status == 0)
+    }
 }

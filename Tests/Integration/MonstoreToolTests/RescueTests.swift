@@ -128,7 +128,7 @@ import Testing
     @Test func `a rescue refuses to mix a survivor with a retired monitor that went on committing`() throws {
         let result = try Tool.run("\(directory.path)/mon.b", "rescue", "--old", old, try makeSurvivor())
         #expect(result.status != 0)
-        #expect(result.text.contains("another side lacks: config-key stray"), "\(result.text)")
+        #expect(result.text.contains("only on this side: config-key stray"), "\(result.text)")
     }
 
     @Test func `two monmaps of one epoch show a split that the trimmed logs no longer show`() throws {

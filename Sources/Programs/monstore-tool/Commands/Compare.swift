@@ -28,6 +28,7 @@ struct Compare: ParsableCommand {
         defer { withExtendedLifetime(opener) {} }
         var sources: [StoreSource] = []
         var failure: StoreError?
+        var skipped: [String] = []
         for path in stores {
             do {
                 sources.append(try opener.source(at: path))
@@ -36,6 +37,7 @@ struct Compare: ParsableCommand {
                 Terminal.endProgress()
                 Terminal.note("skipped: \(error)")
                 failure = failure ?? error
+                skipped.append(path)
             }
         }
         Terminal.endProgress()
@@ -44,15 +46,16 @@ struct Compare: ParsableCommand {
         var output = Output()
         if let style = format.style {
             try FormatOption.write(style, to: &output) { formatter in
-                formatter.object("compare") { Self.dump(ranking, to: &$0) }
+                formatter.object("compare") { Self.dump(ranking, skipped: skipped, to: &$0) }
             }
         } else {
             try Self.write(ranking, to: &output)
+            for path in skipped { try output.line("\(path) could not be read, and may be newer") }
         }
         try output.finish()
     }
 
-    private static func dump(_ ranking: StoreRanking, to formatter: inout CephFormatter) {
+    private static func dump(_ ranking: StoreRanking, skipped: [String], to formatter: inout CephFormatter) {
         formatter.array("stores") { list in
             for entry in ranking.entries {
                 list.object("store") { item in
@@ -73,6 +76,7 @@ struct Compare: ParsableCommand {
                 }
             }
         }
+        if !skipped.isEmpty { formatter.strings("unreadable", each: "path", skipped) }
         formatter.string("advice", ranking.advice)
     }
 

@@ -17,6 +17,8 @@ struct DestructiveRepair: ParsableCommand, StoreWritingCommand {
     @OptionGroup var store: StoreArgument
     @OptionGroup var format: FormatOption
 
+    var recordsLosses: Bool { true }
+
     func run() throws {
         let directory = try store.directory
         let before = try store.sizeOnDisk()

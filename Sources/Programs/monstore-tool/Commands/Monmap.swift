@@ -55,6 +55,8 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
     var deployment: Deployment?
     @OptionGroup var format: FormatOption
 
+    var recordsLosses: Bool { true }
+
     func validate() throws {
         let hasChange = only != nil || remove != nil || !add.isEmpty || !move.isEmpty
         if undo, hasChange || dryRun {
@@ -226,6 +228,7 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
         do {
             let database = try directory.engine.open(
                 exchange.newDatabase, options: StoreSettings.shared.options)
+            try RepairDoubts.record([], of: directory, in: database)
             try database.apply(stored.replacement(by: new))
         } catch {
             StoreExchange.discard(exchange.newDatabase)

@@ -39,6 +39,8 @@ struct Repair: ParsableCommand, StoreWritingCommand {
         completion: .directory)
     var use: String?
 
+    var recordsLosses: Bool { true }
+
     func validate() throws {
         guard use == nil || into == nil else { throw ValidationError("--use cannot be combined with --into") }
     }
@@ -58,7 +60,10 @@ struct Repair: ParsableCommand, StoreWritingCommand {
         let origin = try DatabaseDirectory.fingerprint(of: directory.database)
         let before = try check(directory)
         var output = Output()
-        guard before.findings.contains(where: \.isRepairable) else {
+        guard
+            before.findings.contains(where: \.isRepairable)
+                || StoreChecker.SmallFiles(directory).lostLog != nil
+        else {
             try output.line("no repairable problems found")
             try before.write(
                 path: store.path, seconds: (ContinuousClock.now - began) / .seconds(1), to: &output)

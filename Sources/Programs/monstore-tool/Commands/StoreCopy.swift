@@ -6,6 +6,7 @@ import FoundationEssentials
 import Glibc
 import MonitorStore
 import NIOCore
+import StoreAnalysis
 import SystemSupport
 
 /// `store-copy`: copies a data directory like ceph-monstore-tool, or a database like ceph-kvstore-tool.
@@ -23,6 +24,8 @@ struct StoreCopy: ParsableCommand, StoreWritingCommand {
     @Argument(help: "keys per transaction") var keysPerTransaction: Int = 128
     @Argument(help: "leveldb or rocksdb (default: same as the source)") var backend: String?
 
+    var recordsLosses: Bool { true }
+
     func validate() throws {
         if keysPerTransaction < 1 { throw ValidationError("invalid num_keys_per_tx: \(keysPerTransaction)") }
         if let backend, StoreEngine(rawValue: backend) == nil {
@@ -39,11 +42,20 @@ struct StoreCopy: ParsableCommand, StoreWritingCommand {
             directory, SnapshotStore(path: directory.database).makeCursor(), isDataDirectory: isDataDirectory,
             to: target,
             engine ?? directory.engine, keysPerTransaction: keysPerTransaction, output: &output)
+        try recordLosses(of: directory)
         try copy.summarize(from: store.path, to: target, output: &output)
         try output.finish()
         let before = try store.sizeOnDisk()
         let after = try StoreArgument.size(of: isDataDirectory ? "\(target)/store.db" : target)
         Terminal.note("\(CephUnits.bytes(before)) before, \(CephUnits.bytes(after)) after")
+    }
+
+    private func recordLosses(of original: MonitorDirectory) throws {
+        let losses = StoreChecker.SmallFiles(original).losses
+        guard !losses.isEmpty else { return }
+        for loss in losses { Terminal.note("warning: \(loss.sentence); the copy records that loss") }
+        let copy = try MonitorDirectory(path: target).open(options: StoreSettings.shared.options)
+        try RepairDoubts.record([], of: original, in: copy)
     }
 
     /// Copies a data directory or only a database, and syncs the copy to disk.

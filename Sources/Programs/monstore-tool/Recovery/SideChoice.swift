@@ -24,7 +24,7 @@ struct SideChoice: ParsableArguments {
         for (number, side) in sides.enumerated() {
             try output.line("side \(number + 1): cluster \(side.cluster?.description ?? "unknown")")
             for line in Self.sources(of: side) { try output.line("  \(line)") }
-            try output.line("  another side lacks: \(side.items(notIn: sides))")
+            try output.line("  only on this side: \(side.items(notIn: sides))")
             let (path, options) = destination(side)
             let monitors = Self.monitors(members, in: path, on: side, of: sides)
             let words = options + ["--members"] + monitors + side.selection.map { "--side=\($0)" }
