@@ -10,6 +10,8 @@ package final class CompactionSpace: Sendable {
     /// The space for the commits that arrive until a compaction has stopped and deleted its output.
     package static let headroom: UInt64 = 8 << 20
     private static let shortageDuration = Duration.seconds(600)
+    /// RocksDB repeats a compaction that it needs once a minute. Shortages that are further apart are separate requests.
+    private static let longestPause = Duration.seconds(90)
 
     private let database: String
     /// The times of the first and the last compaction in a series that has lacked space.
@@ -28,19 +30,17 @@ package final class CompactionSpace: Sendable {
 
     /// For how long compactions have been stopping for lack of space; nil unless ``isShort``.
     package var shortageSpan: Duration? {
-        shortages.withLock { Self.recent($0) }.map { $0.upperBound - $0.lowerBound }
-    }
-
-    private static func recent(_ series: ClosedRange<ContinuousClock.Instant>?) -> ClosedRange<
-        ContinuousClock.Instant
-    >? {
-        series.flatMap { .now - $0.upperBound < shortageDuration ? $0 : nil }
+        guard let series = shortages.withLock({ $0 }), .now - series.upperBound < Self.shortageDuration else {
+            return nil
+        }
+        return series.upperBound - series.lowerBound
     }
 
     func noteShortage() {
         shortages.withLock { series in
             let now = ContinuousClock.now
-            series = (Self.recent(series)?.lowerBound ?? now)...now
+            let start = series.flatMap { now - $0.upperBound < Self.longestPause ? $0.lowerBound : nil }
+            series = (start ?? now)...now
         }
     }
 

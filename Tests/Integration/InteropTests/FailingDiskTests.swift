@@ -53,6 +53,9 @@ struct FailingDiskTests {
             await disk.ledger.write(["after"], via: disk.name) == 1
         }
         try await disk.ledger.verify(via: disk.name, of: disk.cluster, "after \(person.steps)")
+        #expect(
+            person.steps.contains { $0.contains("--drop-unreadable") }
+                == (test.faults == [.lastingReadError, .fullDisk]))
         let needsRepair = test.faults.contains(.corruptBlock) || test.faults.contains(.lastingReadError)
         #expect(person.steps.contains { $0.contains(" repair") } == needsRepair, "\(person.steps)")
     }
@@ -112,7 +115,10 @@ private final class Operator {
     }
 
     private static func commands(in text: String) -> [String] {
-        text.matches(of: /monstore-tool \/\S+ (?:compact|repair)(?: --(?:scratch|into|use) [^\s'`,]+)?/).map {
+        text.matches(
+            of:
+                /monstore-tool \/\S+ (?:compact|repair)(?: --(?:scratch|into|use) [^\s'`,]+)?(?: --drop-unreadable)?/
+        ).map {
             String($0.output)
         }
     }

@@ -47,6 +47,7 @@ final class ScriptedReplica: ConsensusEnvironment, ConsensusDelegate {
     /// How long each read on another thread takes.
     var readTime = Duration.zero
     var writeError: StoreError?
+    var compactionFault: StoreError?
     var diskActivity = DiskActivity()
     var onCommit: () -> RefreshResult = { .done }
     var writes: [(transaction: StoreTransaction, isSynced: Bool)] = []

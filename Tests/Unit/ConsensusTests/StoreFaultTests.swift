@@ -66,4 +66,22 @@ import Testing
         #expect(replica.member.storeFault.error?.description == "bad block")
         #expect(replica.member.repair.wanted == .partlyUnreadable)
     }
+
+    @Test func `a read error that has passed is not reported while its compaction waits for space`() {
+        let fault = replica.member.storeFault
+        replica.compactionFault = readError
+        replica.reader.error = readError
+        tick(seconds: 60)
+        #expect(replica.member.repair.wanted == .partlyUnreadable)
+        replica.reader.error = nil
+        replica.writeError = StoreError(.inputOutput, "full", code: .noSpace)
+        tick(seconds: 60)
+        #expect(fault.error == nil)
+        #expect(fault.awaitsCompaction)
+        #expect(replica.member.repair.wanted == nil)
+        replica.compactionFault = nil
+        tick(seconds: 1)
+        replica.compactionFault = readError
+        #expect(fault.error != nil)
+    }
 }

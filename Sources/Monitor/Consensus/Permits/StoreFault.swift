@@ -19,6 +19,8 @@ package final class StoreFault: MemberComponent {
     private var reported: Set<String> = []
     private var failedAttempts = 0
     private var isAttempting = false
+    /// Whether the last attempt has read the whole store, although it could not compact it.
+    private var isReadableAgain = false
     /// The delay also grows after a success, so that a disk that fails again and again is not read all the time.
     private var delay = StoreFault.shortestDelay
     private var nextAttempt = Duration.zero
@@ -27,8 +29,13 @@ package final class StoreFault: MemberComponent {
 
     /// The error, or the one that proves corruption if there are several; nil if the store has no known fault.
     package var error: StoreError? {
-        let errors = [environment.compactionFault, readError].compactMap(\.self)
+        let errors = [awaitsCompaction ? nil : environment.compactionFault, readError].compactMap(\.self)
         return errors.first(where: \.provesCorruption) ?? errors.first
+    }
+
+    /// Whether a read error has passed, but compactions stay off until the disk has space for one of the whole store.
+    package var awaitsCompaction: Bool {
+        isReadableAgain && environment.compactionFault?.provesCorruption == false
     }
 
     /// Records that a read has failed.
@@ -50,7 +57,7 @@ package final class StoreFault: MemberComponent {
 
     func tick() {
         if let fault = environment.compactionFault { report(fault, failingTo: "compact its store") }
-        guard let error else { return endFault() }
+        guard let error = error ?? environment.compactionFault else { return endFault() }
         if needsRepair { member.repair.want(.partlyUnreadable) }
         if !error.provesCorruption, !isAttempting, environment.monotonicTime >= nextAttempt { attempt() }
     }
@@ -65,7 +72,8 @@ package final class StoreFault: MemberComponent {
     }
 
     private func endFault() {
-        guard error == nil else { return }
+        guard error == nil, !awaitsCompaction else { return }
+        isReadableAgain = false
         if failedAttempts > 0 { member.repair.cancel(.partlyUnreadable) }
         reported = []
         failedAttempts = 0
@@ -118,14 +126,19 @@ package final class StoreFault: MemberComponent {
         isAttempting = false
         nextAttempt = environment.monotonicTime + delay
         delay = min(delay * 2, Self.longestDelay)
+        let error = failure as? StoreError
+        isReadableAgain = error?.isOutOfSpace == true
+        if self.error == nil {
+            failedAttempts = 0
+            member.repair.cancel(.partlyUnreadable)
+        }
         guard let failure else {
             member.clusterLog(.info, "mon.\(member.name) has read all of its store again without an error")
-            if error == nil { member.repair.cancel(.partlyUnreadable) }
             return endFault()
         }
         environment.log(0, .mon, "another attempt on the store has failed: \(failure)")
         // A lack of space or of descriptors is no reason to replace the store.
-        guard let error = failure as? StoreError, error.meansLostData else { return }
+        guard let error, error.meansLostData else { return }
         failedAttempts += 1
         if error.provesCorruption { note(error) }
     }

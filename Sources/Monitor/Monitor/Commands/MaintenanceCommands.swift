@@ -2,6 +2,7 @@ import CephCommands
 import CephCommon
 import CephEncoding
 import MonitorServices
+import MonitorStore
 import NIOCore
 
 /// Commands that concern a single monitor.
@@ -11,8 +12,13 @@ enum MaintenanceCommands {
             let began = monitor.environment.monotonicTime
             monitor.environment.compact(prefixes: nil) { error in
                 monitor.turn {
-                    if let error { return call.reply(CommandReply(CommandError(.input, "\(error)"))) }
-                    monitor.member.storeFault.tryAgainNow()
+                    // A compaction that lacks space says nothing about an earlier read error, so the store is read then too.
+                    if error?.isUnreadableBlock != true { monitor.member.storeFault.tryAgainNow() }
+                    if let error {
+                        return call.reply(
+                            CommandReply(
+                                CommandError(.input, "\(error); 'ceph health detail' has the next step")))
+                    }
                     let seconds = (monitor.environment.monotonicTime - began).inSeconds
                     let text = CephNumber.general(seconds)
                     let engine = monitor.options.string(.mon_keyvaluedb)

@@ -14,7 +14,7 @@ package protocol Environment: ConsensusEnvironment {
     var dataDirectory: String { get }
     /// For how long compactions have been stopping for lack of space; nil if none has recently.
     var compactionShortage: Duration? { get }
-    /// The tasks of this process that keep failing, each with its cause and its fix.
+    /// The tasks of this process whose last attempt has failed, each with its cause and its fix.
     var impairments: [String] { get }
     /// The paths of the corrupt stores that self-repair has replaced and kept.
     func corruptStores() -> [String]

@@ -6,7 +6,7 @@ import MonitorStore
 
 /// The health checks of this monitor's disk. Codes, summaries and the start of each detail are Ceph's.
 struct DiskHealth: MonitorComponent {
-    /// A store whose compactions have kept stopping for this long grows without limit. One that is refused on request need not.
+    /// A store whose compactions have kept stopping for this long grows without limit.
     private static let lastingShortage = Duration.seconds(300)
 
     let monitor: Monitor
@@ -32,11 +32,14 @@ struct DiskHealth: MonitorComponent {
         // More space would not let a corrupt store be compacted.
         let shortage =
             monitor.member.storeFault.error?.provesCorruption == true ? nil : environment.compactionShortage
-        let isShort = shortage != nil
+        let isGrowing =
+            monitor.member.storeFault.awaitsCompaction || shortage ?? .zero >= Self.lastingShortage
+        let isShort = shortage != nil || isGrowing
         let detail =
             "mon.\(monitor.name) has \(percent)% avail (\(Self.rounded(stats.bytesAvailable)) free, store of "
-            + "\(Self.rounded(stats.storeStats.bytesTotal)))" + (isShort ? "; \(shortageText)" : "")
-        if percent <= monitor.options.int(.mon_data_avail_crit) || shortage ?? .zero >= Self.lastingShortage {
+            + "\(Self.rounded(stats.storeStats.bytesTotal)))"
+            + (isGrowing ? "; the store grows by every write" : "") + (isShort ? "; \(shortageText)" : "")
+        if percent <= monitor.options.int(.mon_data_avail_crit) || isGrowing {
             next.add(
                 "MON_DISK_CRIT", .error, "mon%plurals% %names% %isorare% very low on available space",
                 count: 1, detail: [detail])

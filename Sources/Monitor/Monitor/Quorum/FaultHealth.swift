@@ -16,7 +16,7 @@ struct FaultHealth: MonitorComponent {
         checkServices(&next)
         guard !environment.impairments.isEmpty else { return }
         next.add(
-            "MON_IMPAIRED", .warning, "a task of mon%plurals% %names% keeps failing", count: 1,
+            "MON_IMPAIRED", .warning, "a task of mon%plurals% %names% has failed", count: 1,
             detail: environment.impairments.map { "\(name) \($0)" })
     }
 

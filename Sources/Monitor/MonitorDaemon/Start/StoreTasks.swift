@@ -240,9 +240,13 @@ enum StoreTasks {
         }
         defer { Files.giveToOwner(ofDirectory: configuration.dataDirectory) }
         let given = map.ciphers
+        let givenRelease = map.level
         try inject(&map, into: open(configuration) { Terminal.note($0) })
         if map.ciphers.allowed != given.allowed {
             Terminal.note("\(path) has only the default cipher settings, so the cluster keeps its own")
+        }
+        if map.level != givenRelease {
+            Terminal.note("\(path) has an older release, so the cluster keeps \(map.level) and its features")
         }
         if let lockout = lockout(in: configuration) { Terminal.note("warning: \(lockout)") }
     }

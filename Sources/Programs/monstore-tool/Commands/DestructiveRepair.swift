@@ -25,6 +25,7 @@ struct DestructiveRepair: ParsableCommand, StoreWritingCommand {
         // The repair functions of LevelDB and RocksDB are not used: they accept records from a corrupt log,
         // or drop a table because of one corrupt block.
         let exchange = try StoreExchange(directory, by: directory.engine, reason: "repair")
+        try refuseReadError(in: directory)
         let salvaged = try SalvagedStore(path: directory.database)
         var copier = StoreCopier(writesDataDirectory: false, keysPerTransaction: 128, reportsProgress: false)
         var output = Output()
@@ -40,6 +41,19 @@ struct DestructiveRepair: ParsableCommand, StoreWritingCommand {
             command: "destructive-repair", before: before, after: try store.sizeOnDisk(), seconds: 0,
             path: directory.database)
         try report.write(format, heading: "destructive-repair completed without reporting an error")
+    }
+
+    /// An I/O error says nothing about the data, so it is no reason to drop any without a question.
+    private func refuseReadError(in directory: MonitorDirectory) throws {
+        do {
+            try SnapshotStore(path: directory.database).forEach { _, _, _ in true }
+        } catch {
+            guard let error = error as? StoreError, error.code == .ioError else { return }
+            throw StoreError(
+                .inputOutput,
+                "\(error); nothing was changed. Check the disk (dmesg); if the error lasts, run 'monstore-tool PATH repair'"
+            )
+        }
     }
 
     /// The record precedes the exchange, so that the store never lacks data without it.

@@ -38,18 +38,26 @@ struct Repair: ParsableCommand, StoreWritingCommand {
         help: ArgumentHelp("replace the store with this repaired copy", valueName: "dir"),
         completion: .directory)
     var use: String?
+    @Flag(
+        help:
+            "with --use on a full disk: delete the old files even if some of their sectors cannot be read and kept"
+    )
+    var dropUnreadable = false
 
     var recordsLosses: Bool { true }
 
     func validate() throws {
         guard use == nil || into == nil else { throw ValidationError("--use cannot be combined with --into") }
+        guard use != nil || !dropUnreadable else { throw ValidationError("--drop-unreadable needs --use") }
     }
 
     func run() throws {
         guard let use else { return try writeCopy() }
         let copy = try MonitorDirectory(path: use)
         try StoreAge.refuseOld(use, unless: yes)
-        let kept = try RepairedCopy(copy: copy, original: store.directory, acceptsLoss: yes).install()
+        let kept = try RepairedCopy(
+            copy: copy, original: store.directory, acceptsLoss: yes, dropsUnreadable: dropUnreadable
+        ).install()
         Terminal.print("\(store.path) now has the repaired store, and the old one is kept at \(kept)")
         Terminal.print("next: start the monitor. Remove \(use) and the old store once it runs")
     }

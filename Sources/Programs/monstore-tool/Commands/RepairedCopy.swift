@@ -1,3 +1,4 @@
+import ByteText
 import CephCommon
 import MonitorStore
 import StoreAnalysis
@@ -7,8 +8,10 @@ import SystemSupport
 struct RepairedCopy {
     let copy: MonitorDirectory
     let original: MonitorDirectory
-    /// Whether the operator accepts the loss of changes that only the original has, and a copy that a reboot may erase.
+    /// Whether the operator accepts the loss of changes that only the original has.
     let acceptsLoss: Bool
+    /// Whether the operator accepts that the sectors of the original that cannot be read are gone for good.
+    let dropsUnreadable: Bool
 
     /// The file in a copy with the ``DatabaseDirectory/fingerprint(of:)`` that the original had before the repair read it.
     static func originFile(in copy: MonitorDirectory) -> String {
@@ -56,18 +59,18 @@ struct RepairedCopy {
     /// Keeps the old store on the disk of the copy.
     private func moveFromOtherDisk() throws -> String {
         let directory = copy.path ?? FileSystem.parent(of: copy.database)
-        let scratch = ScratchDisk(path: directory, acceptsVolatile: acceptsLoss)
+        let scratch = ScratchDisk(path: directory)
         let move = try ScratchMove(to: original, through: scratch, shortage: shortage)
         try refuseUnfitCopy()
+        if let risk = try scratch.risk(to: original.database) {
+            throw refusal(
+                "it would keep the old store, but \(risk); move the copy to a disk that survives a reboot")
+        }
         let kept = StoreExchange.freeName("\(directory)/store.db.before-repair")
         do {
             try DatabaseDirectory.duplicate(copy.database, as: move.newDatabase)
             try move.requireCertainSpace()
-            Terminal.note("the store's disk is too full for both stores; copying the old one to \(kept)")
-            let skipped = try DatabaseDirectory.duplicate(original.database, as: kept, skipsBadSectors: true)
-            if skipped > 0 {
-                Terminal.note("\(CephUnits.bytes(UInt64(skipped))) could not be read, and are zeros there")
-            }
+            try keepOldStore(as: kept)
         } catch let error as StoreError where error.isOutOfSpace {
             throw shortage.cannotKeepOldStore(in: directory)
         }
@@ -78,6 +81,32 @@ struct RepairedCopy {
         return kept
     }
 
+    /// A read error may pass, and the move deletes the only file from which that data could then be read.
+    private func keepOldStore(as kept: String) throws {
+        Terminal.note("the store's disk is too full for both stores; copying the old one to \(kept)")
+        do {
+            let skipped = try DatabaseDirectory.duplicate(
+                original.database, as: kept, skipsBadSectors: dropsUnreadable)
+            if skipped > 0 {
+                Terminal.note("\(CephUnits.bytes(UInt64(skipped))) could not be read, and are zeros there")
+            }
+        } catch let error as StoreError where error.code == .ioError {
+            throw ToolError(
+                status: 74,
+                description:
+                    "cannot keep all of the old store: \(error); nothing was changed. Check the disk (dmesg). If the error passes, "
+                    + "remove the copy and start again. If it lasts, free space for both stores, or lose the unreadable data for good with "
+                    + "'monstore-tool PATH repair --use \(Escape.shellWord(copy.path ?? copy.database)) --drop-unreadable'"
+            )
+        }
+    }
+
+    private func refusal(_ reason: String) -> ToolError {
+        ToolError(
+            status: 64,
+            description: "cannot use \(copy.path ?? copy.database): \(reason); nothing was changed")
+    }
+
     private func installSmallFiles(keepingOldIn kept: String) throws {
         guard let source = copy.path, let target = original.path else { return }
         for name in MonitorDirectory.smallFiles where name != "kv_backend" {
@@ -86,11 +115,6 @@ struct RepairedCopy {
     }
 
     private func refuseUnfitCopy() throws {
-        func refusal(_ reason: String) -> ToolError {
-            ToolError(
-                status: 64,
-                description: "cannot use \(copy.path ?? copy.database): \(reason); nothing was changed")
-        }
         if let holder = try StoreHolder.find(of: copy.database) { throw refusal("it is in use by \(holder)") }
         guard FileSystem.resolved(copy.database) != FileSystem.resolved(original.database) else {
             throw refusal("it is the store itself; give the copy that 'repair' has written")

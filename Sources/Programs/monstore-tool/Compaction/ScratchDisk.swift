@@ -5,7 +5,7 @@ import SystemSupport
 struct ScratchDisk {
     let path: String
     /// Whether the operator accepts a directory that a reboot may erase.
-    let acceptsVolatile: Bool
+    var acceptsVolatile = false
 
     /// Creates the directory for one copy.
     func makeHolder() throws -> String {
@@ -13,12 +13,14 @@ struct ScratchDisk {
             prefix: "\(FileSystem.resolved(path) ?? path)/\(MoveRecord.scratchPrefix)")
     }
 
-    /// A store that a reboot erases anyway needs no question.
+    /// Says why a reboot may erase this directory; nil if it would not, or would erase the store anyway.
+    func risk(to database: String) throws -> String? {
+        try Self.volatility(of: database) == nil ? Self.volatility(of: path) : nil
+    }
+
     func confirmIfVolatile(for database: String) throws {
-        guard !acceptsVolatile, let reason = try Self.volatility(of: path),
-            try Self.volatility(of: database) == nil
-        else { return }
-        let question = "\(path) \(reason), so a reboot during the move could lose the store. Continue?"
+        guard !acceptsVolatile, let reason = try risk(to: database) else { return }
+        let question = "\(path) \(reason), so a reboot during the compaction could lose the store. Continue?"
         guard Confirmation.ask(question) != .given else { return }
         throw ToolError(
             status: 1,

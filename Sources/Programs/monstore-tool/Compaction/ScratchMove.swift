@@ -16,7 +16,6 @@ final class ScratchMove {
 
     /// Locks the store.
     init(to directory: MonitorDirectory, through scratch: ScratchDisk, shortage: SpaceShortage) throws {
-        try scratch.confirmIfVolatile(for: directory.database)
         self.directory = directory
         self.scratch = scratch
         self.shortage = shortage

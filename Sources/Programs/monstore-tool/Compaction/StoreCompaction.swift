@@ -137,6 +137,7 @@ final class StoreCompaction {
     // MARK: Another disk
 
     private func copy(through scratch: ScratchDisk) throws {
+        try scratch.confirmIfVolatile(for: database)
         let shortage = SpaceShortage(directory)
         let move = try ScratchMove(to: directory, through: scratch, shortage: shortage)
         guard let size = try fits({ try copyLiveData(to: move.newDatabase) }) else {
