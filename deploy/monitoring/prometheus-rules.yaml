@@ -86,7 +86,7 @@ groups:
     rules:
       - alert: CephBackupTooOld
         expr: >-
-          time() - (last_over_time(ceph_backup_last_success_timestamp_seconds[1d])
+          time() - (last_over_time(ceph_backup_last_success_timestamp_seconds[30d])
           or kube_cronjob_status_last_successful_time{cronjob="ceph-backup"}
           or kube_cronjob_created{cronjob="ceph-backup"}) > 3 * 3600
         labels: {severity: warning}

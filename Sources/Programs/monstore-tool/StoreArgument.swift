@@ -60,16 +60,19 @@ struct StoreArgument: ParsableArguments {
         try isArchive ? ArchiveOptions.open(path, at: time) : SnapshotOptions.open(path, at: time)
     }
 
-    /// Like ``openForReading()``, and also finds the unobserved time in which `--at` lies.
+    /// Like ``openForReading()``, and also finds the unobserved time in which `--at`, or else a snapshot, lies.
     func openWithUnobservedTime() throws -> (store: any KeyValueReader, unobserved: UnobservedTime?) {
         if isArchive {
             let state = try ArchiveOptions.state(of: path).state
             return (state.store, state.unobserved)
         }
-        let choice = try isBackup ? SnapshotOptions.choose(from: path) : nil
-        return (
-            try openForReading(), choice.flatMap { UnobservedTime(from: $0.snapshot.time, to: $0.requested) }
-        )
+        let store = try openForReading()
+        guard isBackup else { return (store, nil) }
+        // A monitor provides its store also without a quorum, so only the last commit shows one, and not the time of the copy.
+        let moment =
+            try SnapshotOptions.choose(from: path)?.requested ?? SnapshotSeries(path).current?.label?.time
+        guard let moment, let lastCommit = StoreProfile(store).lastChange else { return (store, nil) }
+        return (store, UnobservedTime(from: lastCommit, to: moment))
     }
 
     /// The release whose encodings the cluster's monitors write.

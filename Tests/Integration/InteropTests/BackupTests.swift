@@ -43,6 +43,24 @@ struct BackupTests {
             """, on: provider.cluster)
     }
 
+    @Test func `A search restores no revoked key, and a snapshot without a quorum shows none`() throws {
+        let provider = try SyncProvider(options: "")
+        try run(
+            """
+            monctl auth get-or-create client.nova mon 'allow *'; monctl backup --to backup
+            monctl auth rm client.nova; monctl auth get-or-create client.nova mon 'allow r'; monctl backup --to backup
+            if monstore-tool backup undelete auth client.nova 2> notes; then exit 1; fi
+            grep 'take a new snapshot' notes
+            """, on: provider.cluster)
+        let cluster = try OwnCluster(["a", "b"])
+        try cluster.waitForQuorum()
+        cluster.stop("b")
+        Thread.sleep(forTimeInterval: 17)
+        try run(
+            "monctl backup --to backup; monstore-tool backup ask status -f json | jq -e .unobserved",
+            on: cluster)
+    }
+
     @Test func `A link is followed, and a pipe gets a snapshot and nothing else`() throws {
         let provider = try SyncProvider(options: "")
         try run(

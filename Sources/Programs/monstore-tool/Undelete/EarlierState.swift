@@ -19,16 +19,17 @@ struct EarlierState {
         var items: [RestorableItem]
     }
 
-    /// Compares the present with the state that `--from` names. Without that option, it searches the backup's snapshots.
+    /// Compares the present with the state that `--from` names. Without that option, it searches the backup's snapshots
+    /// for what is gone.
     /// - Parameter words: select the items; all if there are none.
     func find(_ words: [String], missingFrom now: any KeyValueReader) throws -> Found {
         guard let from else { return try search(earlierSnapshots(), for: words, now) }
         let lost = try compare(open(from), now)
         var found = Found(lost: lost, items: lost.named(words))
         guard found.items.isEmpty, words.count > 1, BackupFile.isBackup(from) else { return found }
-        // The object may have been deleted before the newest snapshot. A change is reverted only to the named state.
+        // The object may have been deleted before the newest snapshot.
         let earlier = try SnapshotSeries(from).earlier
-        if !earlier.isEmpty { found.items = try search(earlier, for: words, now) { !$0.isChanged }.items }
+        if !earlier.isEmpty { found.items = try search(earlier, for: words, now).items }
         return found
     }
 
@@ -46,16 +47,18 @@ struct EarlierState {
         return Array(earlier)
     }
 
-    /// Takes each item from the newest snapshot in which it differs. A name is searched only until it is found.
+    /// Takes each deleted item from the newest snapshot that has it. A name is searched only until it is found.
+    ///
+    /// A change is reverted only to a state that the operator has named. A search would find the value before the present one,
+    /// such as a revoked key, even if the operator wants the present one back.
     private func search(
-        _ snapshots: [SnapshotSeries.Snapshot], for words: [String], _ now: any KeyValueReader,
-        where isWanted: (RestorableItem) -> Bool = { _ in true }
+        _ snapshots: [SnapshotSeries.Snapshot], for words: [String], _ now: any KeyValueReader
     ) throws -> Found {
         var found: Found?
         for snapshot in snapshots {
             guard let lost = compare(snapshot, now) else { continue }
             let known = Set(found?.items.map(\.words) ?? [])
-            let new = lost.named(words).filter { isWanted($0) && !known.contains($0.words) }
+            let new = lost.named(words).filter { !$0.isChanged && !known.contains($0.words) }
             found = Found(lost: lost, items: (found?.items ?? []) + new)
             guard !new.isEmpty, !words.isEmpty, !Undelete.isList(words, matching: new) else { continue }
             Terminal.note("using \(snapshot.path), the snapshot of \(snapshot.time.toTheSecond) UTC")

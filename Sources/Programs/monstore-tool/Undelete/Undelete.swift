@@ -14,8 +14,8 @@ struct Undelete: ParsableCommand {
         usage: "monstore-tool PATH undelete [WHAT …] [--from OLD] [--run] [--yes]",
         discussion: """
             PATH is the current state. OLD is an older store or backup of the same cluster; 'monctl backup' makes one from \
-            a running cluster. If PATH is a backup, its earlier snapshots are searched by default. Without WHAT, this lists \
-            what can be restored:
+            a running cluster. If PATH is a backup, take a new snapshot first: its earlier snapshots are then searched for what is gone, \
+            and only --from reverts a change. Without WHAT, this lists what can be restored:
 
               monstore-tool BACKUP undelete
               monstore-tool PATH undelete --from backup
@@ -83,7 +83,10 @@ struct Undelete: ParsableCommand {
                     "\(title)  \(restorable.isChanged ? "changed" : "gone   ")  \(restorable.summary)")
             }
             if chosen.isEmpty, lost.otherChanges.isEmpty, lost.problems.isEmpty {
-                Terminal.hint("nothing was deleted or changed")
+                Terminal.hint(
+                    from == nil
+                        ? "nothing was deleted; --from TIME also lists changes"
+                        : "nothing was deleted or changed")
             }
         } else {
             try output.write(try RestoreFiles().text(of: chosen))
@@ -113,8 +116,13 @@ struct Undelete: ParsableCommand {
         }
         let near = lost.all.map(\.title).nearest(to: name).map { "; did you mean '\($0)'?" } ?? ""
         noteOtherChanges(lost.otherChanges.filter { what.count < 2 || $0.contains(what[1]) })
+        guard let from else {
+            return .notFound(
+                "nothing to restore: \(name) is still in \(store.path), or in no earlier snapshot. If it was deleted since, take a new "
+                    + "snapshot first; to revert a change, name the earlier time with --from")
+        }
         return .notFound(
-            "nothing to restore: \(name) has no change that undelete can revert, or did not exist in \(from ?? "any earlier snapshot")\(near)"
+            "nothing to restore: \(name) has no change that undelete can revert, or did not exist in \(from)\(near)"
         )
     }
 

@@ -40,7 +40,7 @@ package final class BackupWriter {
             throw StoreError(.notAStore, "cannot replace \(path): it is not a backup; choose another file")
         }
         let labels = series.snapshots.compactMap(\.label)
-        guard encryption != nil || series.current?.label?.isEncrypted != true else {
+        guard encryption != nil || labels.first?.isEncrypted != true else {
             throw StoreError(
                 .unsupported,
                 "\(path) is encrypted; pass --archive-key or --recipient, or choose another file")
@@ -123,7 +123,7 @@ package final class BackupWriter {
     private func warnings(about kept: String, replacedBy new: SnapshotLabel) -> [String] {
         guard let old = series.current?.label, old.isFinal else {
             return [
-                "\(kept) is corrupt or from an earlier version, so it never expires; delete it when it is too old"
+                "\(kept) has no readable date, because it has backup version 1 or is corrupt, so it never expires; delete it when it is too old"
             ]
         }
         var warnings: [String] = []
