@@ -179,7 +179,8 @@ package final class Recovery {
 
     /// If the monitor's own store is lost, the sources that were found may all be another cluster's.
     private func requireHostsCluster(_ fsid: CephUUID, from sources: RecoverySources) throws {
-        let names = (sources.inputs.old + sources.inputs.maps).map(\.name)
+        let witnesses = (sources.inputs.old + sources.inputs.maps).filter { StoreProfile($0).cluster == fsid }
+        let names = (witnesses.isEmpty ? sources.inputs.maps : witnesses).map(\.name)
         guard settings.side.isEmpty, !names.contains(where: ([target.path] + given).contains),
             let host = HostCluster(of: target.path, root: settings.root), host.fsid != fsid,
             let name = names.first

@@ -128,7 +128,7 @@ extension StoreChecker {
             let synced = directory.path.flatMap { SyncedWrites(in: $0, database: directory.database) }
             // Other checks report a database that cannot be opened.
             guard let files = try? DatabaseSnapshot(path: directory.database) else { return nil }
-            if let loss = synced?.loss(in: files) {
+            if !files.hasLostLog, let loss = synced?.loss(in: files) {
                 let advice =
                     "start the monitor while the others have a quorum, and it copies their store; "
                     + "to accept the loss instead, remove \(SyncedWrites.fileName)"

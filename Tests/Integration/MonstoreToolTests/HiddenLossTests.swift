@@ -92,10 +92,24 @@ import Testing
         #expect(try FileState.all(below: store).map(\.bytes) == before)
     }
 
+    @Test func `The monitor neither starts on a store without its log, nor injects a monmap`() throws {
+        let store = try copy("small", withoutLog: true)
+        let map = "\(directory.path)/map"
+        try Tool.run(store, "get", "monmap", "--", "--out", map)
+        let options = ["-c", "/dev/null", "-i", "a", "--mon-data", store, "--log-file=", "--admin-socket="]
+        for task in [["--inject-monmap", map], ["-f", "--mon-self-repair=false"]] {
+            let result = try Program.run(Program.built("swift-ceph-mon"), options + task, limit: 60)
+            #expect(
+                result.status != 0 && result.errorText.contains("the write-ahead log is missing"),
+                "\(result.errorText)")
+        }
+        #expect(try Tool.run(store, "check").status == 65)
+    }
+
     @Test func `Copies and monmap edits record a deleted log`() throws {
         let store = try copy("small", withoutLog: true)
         try Tool.run(store, "store-copy", "\(store).copy")
-        try Tool.run(store, "repair")
+        #expect(try Tool.run(store, "repair").text.contains("DELETE the pools"))
         try Tool.run(store, "monmap", "--move", "a=10.0.0.7", "--yes")
         for path in [store, "\(store).copy", "\(store).repaired"] {
             #expect(try Tool.run(path, "check").text.contains("WARNING monitor/repair_gaps"), "\(path)")

@@ -132,11 +132,12 @@ import Testing
         #expect(try Program.run("timeout", ["30", "sh", "-c", wait, "\(root)/var/lib/ceph/mon"]).status == 0)
     }
 
-    @Test func `Another cluster's store does not take the place of an emptied one`() throws {
+    @Test(arguments: ["*", "*.l[do][bg]"])
+    func `Another cluster's store does not take the place of an emptied one`(files: String) throws {
         let fsid = try Tool.run(store, "ask", "fsid").text
         let other = try directory.copy(
             of: "\(Fixtures.directory)/stores/small-reef", as: "var/lib/ceph/mon/site2-a")
-        try Program.run("sh", ["-c", "rm $0/store.db/*; mkdir -p $1/etc/ceph", store, root])
+        try Program.run("sh", ["-c", "rm $0/store.db/\(files); mkdir -p $1/etc/ceph", store, root])
         try "[global]\nfsid = \(fsid)\n".write(
             toFile: "\(root)/etc/ceph/ceph.conf", atomically: true, encoding: .utf8)
         let stopped = try recover("--yes", "--into", store)

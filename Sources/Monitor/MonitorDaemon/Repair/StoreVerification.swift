@@ -52,6 +52,7 @@ enum StoreVerification {
                 return nil
             }
             let files = logs.snapshot.snapshot
+            try refuseLostLog(in: files)
             if let loss = SyncedWrites(in: dataDirectory, database: directory.database)?.loss(in: files) {
                 throw StoreError(
                     .corruption,
@@ -64,6 +65,15 @@ enum StoreVerification {
         } catch let error as StoreError where error.kind == .unsupported {
             return nil
         }
+    }
+
+    /// The engine would start a new log, and the store would then pass for intact.
+    static func refuseLostLog(in files: DatabaseSnapshot) throws {
+        guard files.hasLostLog else { return }
+        throw StoreError(
+            .corruption,
+            "the write-ahead log is missing, and with it the last commits (if you have the *.log file, put it back)"
+        )
     }
 
     /// The first part of a store that is corrupt or unreadable; nil if none is found in time.

@@ -239,6 +239,7 @@ enum StoreTasks {
             throw UsageError("\(path) is not a monmap, or is corrupt; --extract-monmap writes one (\(error))")
         }
         defer { Files.giveToOwner(ofDirectory: configuration.dataDirectory) }
+        try refuseLostLog(in: configuration.dataDirectory)
         let given = map.ciphers
         let givenRelease = map.level
         try inject(&map, into: open(configuration) { Terminal.note($0) })
@@ -249,6 +250,18 @@ enum StoreTasks {
             Terminal.note("\(path) has an older release, so the cluster keeps \(map.level) and its features")
         }
         if let lockout = lockout(in: configuration) { Terminal.note("warning: \(lockout)") }
+    }
+
+    private static func refuseLostLog(in directory: String) throws {
+        // Opening reports a store that cannot be read.
+        guard let store = try? SnapshotStore(path: "\(directory)/store.db") else { return }
+        do {
+            try StoreVerification.refuseLostLog(in: store.snapshot)
+        } catch {
+            throw UsageError(
+                "nothing changed in \(directory): \(error); otherwise \(StoreAdvice(directory: directory).repair)"
+            )
+        }
     }
 
     /// Nil also for a store that cannot be loaded, which the start reports.

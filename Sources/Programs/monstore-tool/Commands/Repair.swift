@@ -92,7 +92,8 @@ struct Repair: ParsableCommand, StoreWritingCommand {
         try report.write(path: target, seconds: (ContinuousClock.now - began) / .seconds(1), to: &output)
         try output.flush()
         try StoreAge.refuseOld(target, unless: yes)
-        try writeNextSteps(path, target, report, isIntact: lost.isEmpty && salvaged == nil, &output)
+        let isIntact = lost.isEmpty && salvaged == nil && StoreChecker.SmallFiles(directory).losses.isEmpty
+        try writeNextSteps(path, target, report, isIntact: isIntact, &output)
         try output.finish()
         try report.throwExitStatus()
     }
