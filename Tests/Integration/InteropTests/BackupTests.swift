@@ -50,7 +50,8 @@ struct BackupTests {
             monctl auth get-or-create client.nova mon 'allow *'; monctl backup --to backup
             monctl auth rm client.nova; monctl auth get-or-create client.nova mon 'allow r'; monctl backup --to backup
             if monstore-tool backup undelete auth client.nova 2> notes; then exit 1; fi
-            grep 'take a new snapshot' notes
+            grep 'add --from' notes
+            monstore-tool backup undelete | grep 'auth client.nova  *changed'
             """, on: provider.cluster)
         let cluster = try OwnCluster(["a", "b"])
         try cluster.waitForQuorum()
@@ -59,6 +60,22 @@ struct BackupTests {
         try run(
             "monctl backup --to backup; monstore-tool backup ask status -f json | jq -e .unobserved",
             on: cluster)
+    }
+
+    @Test func `A corrupt newest snapshot deletes nothing for undelete, and recover adds the one before it`()
+        throws
+    {
+        let provider = try SyncProvider(options: "")
+        try run(
+            """
+            for value in old new; do monctl config-key set secret $value; monctl backup --to backup; done
+            printf 'corrupt' | dd of=backup bs=1 seek=$(($(stat -c %s backup) / 2)) conv=notrunc
+            if monstore-tool backup undelete config-key secret 2> notes; then exit 1; fi
+            grep 'take a new snapshot' notes
+            mkdir root
+            monstore-tool recover backup --root root --into root/ceph-a --dry-run > plan 2>&1
+            grep -E 'backup.[0-9-]+T[0-9]+Z' plan
+            """, on: provider.cluster)
     }
 
     @Test func `A link is followed, and a pipe gets a snapshot and nothing else`() throws {

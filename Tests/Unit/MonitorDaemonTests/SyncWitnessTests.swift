@@ -50,8 +50,8 @@ import Testing
         #expect(try verify() == 4)
         let log = try file { $0.hasSuffix(".log") }
         #expect((size.map { truncate(log, $0) } ?? unlink(log)) == 0)
-        #expect(
-            #expect(throws: StoreError.self) { try verify() }?.description.contains("store_synced") == true)
+        let error = #expect(throws: StoreError.self) { try verify() }
+        #expect(error?.description.contains(size == nil ? "log is missing" : "store_synced") == true)
     }
 
     @Test(arguments: StoreEngine.allCases)

@@ -55,7 +55,10 @@ struct HostSearch {
         if path.hasSuffix("keyring"), BackupFile.isFile(path) {
             keyrings = [path]
         } else if BackupFile.isFile(path) || Self.hasStoreData(path) {
-            stores = [path]
+            // A corrupt backup comes with the newest intact snapshot before it, unless the operator has chosen a date.
+            let series =
+                SnapshotSeries.parse(datedName: path) == nil ? SnapshotSeries.newest(among: [path]) : []
+            stores = [path] + series.filter { $0 != path }
         } else if let osd = OSDDirectory(path: path) {
             osds = [osd]
         } else {

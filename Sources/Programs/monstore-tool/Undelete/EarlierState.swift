@@ -17,19 +17,22 @@ struct EarlierState {
     struct Found {
         let lost: RestorableItems
         var items: [RestorableItem]
+        /// The snapshot in which a search has found the named object.
+        var snapshot: String?
     }
 
-    /// Compares the present with the state that `--from` names. Without that option, it searches the backup's snapshots
-    /// for what is gone.
+    /// Compares the present with the state that `--from` names. Without that option, it searches the backup's snapshots.
     /// - Parameter words: select the items; all if there are none.
     func find(_ words: [String], missingFrom now: any KeyValueReader) throws -> Found {
         guard let from else { return try search(earlierSnapshots(), for: words, now) }
         let lost = try compare(open(from), now)
         var found = Found(lost: lost, items: lost.named(words))
         guard found.items.isEmpty, words.count > 1, BackupFile.isBackup(from) else { return found }
-        // The object may have been deleted before the newest snapshot.
+        // The object may have been deleted before the newest snapshot. A change is reverted only to the named state.
         let earlier = try SnapshotSeries(from).earlier
-        if !earlier.isEmpty { found.items = try search(earlier, for: words, now).items }
+        if !earlier.isEmpty {
+            found.items = try search(earlier, for: words, now).items.filter { !$0.isChanged }
+        }
         return found
     }
 
@@ -47,10 +50,7 @@ struct EarlierState {
         return Array(earlier)
     }
 
-    /// Takes each deleted item from the newest snapshot that has it. A name is searched only until it is found.
-    ///
-    /// A change is reverted only to a state that the operator has named. A search would find the value before the present one,
-    /// such as a revoked key, even if the operator wants the present one back.
+    /// Takes each item from the newest snapshot in which it differs. A name is searched only until it is found.
     private func search(
         _ snapshots: [SnapshotSeries.Snapshot], for words: [String], _ now: any KeyValueReader
     ) throws -> Found {
@@ -58,10 +58,11 @@ struct EarlierState {
         for snapshot in snapshots {
             guard let lost = compare(snapshot, now) else { continue }
             let known = Set(found?.items.map(\.words) ?? [])
-            let new = lost.named(words).filter { !$0.isChanged && !known.contains($0.words) }
+            let new = lost.named(words).filter { !known.contains($0.words) }
             found = Found(lost: lost, items: (found?.items ?? []) + new)
             guard !new.isEmpty, !words.isEmpty, !Undelete.isList(words, matching: new) else { continue }
             Terminal.note("using \(snapshot.path), the snapshot of \(snapshot.time.toTheSecond) UTC")
+            found?.snapshot = snapshot.path
             break
         }
         guard let found else { throw ToolError.corrupt("none of the earlier snapshots can be read") }

@@ -2,6 +2,7 @@ import ArgumentParser
 import ByteText
 import CephCommon
 import CephEncoding
+import ClusterArchive
 import ClusterRecovery
 import StoreAnalysis
 import SystemSupport
@@ -14,8 +15,8 @@ struct Undelete: ParsableCommand {
         usage: "monstore-tool PATH undelete [WHAT …] [--from OLD] [--run] [--yes]",
         discussion: """
             PATH is the current state. OLD is an older store or backup of the same cluster; 'monctl backup' makes one from \
-            a running cluster. If PATH is a backup, take a new snapshot first: its earlier snapshots are then searched for what is gone, \
-            and only --from reverts a change. Without WHAT, this lists what can be restored:
+            a running cluster. If PATH is a backup, take a new snapshot first: its earlier snapshots are then searched, \
+            but only --from reverts a change. Without WHAT, this lists what can be restored:
 
               monstore-tool BACKUP undelete
               monstore-tool PATH undelete --from backup
@@ -60,11 +61,17 @@ struct Undelete: ParsableCommand {
         defer { withExtendedLifetime(scratch) {} }
         let (now, warning) = try store.openSalvaging(scratch)
         if let warning { Terminal.note(warning) }
+        guard (now as? BackupStore)?.gaps.isEmpty != false else {
+            throw ToolError.corrupt(
+                "\(store.path) is corrupt, so the objects in its lost part would count as deleted; take a new snapshot"
+            )
+        }
         let found = try EarlierState(from: from, store: store, scratch: scratch).find(what, missingFrom: now)
         let lost = found.lost
         let chosen = found.items
         guard !chosen.isEmpty || what.isEmpty else { throw noMatchError(lost) }
         let isList = Self.isList(what, matching: chosen)
+        if !isList { try requireNamedState(toRevert: found) }
         if runsCommands {
             guard !isList else {
                 throw ValidationError(
@@ -84,15 +91,26 @@ struct Undelete: ParsableCommand {
             }
             if chosen.isEmpty, lost.otherChanges.isEmpty, lost.problems.isEmpty {
                 Terminal.hint(
-                    from == nil
-                        ? "nothing was deleted; --from TIME also lists changes"
-                        : "nothing was deleted or changed")
+                    "nothing was deleted or changed\(from == nil ? " up to the newest snapshot" : "")")
             }
         } else {
             try output.write(try RestoreFiles().text(of: chosen))
         }
         try output.finish()
         if what.isEmpty { noteOtherChanges(lost.otherChanges) }
+    }
+
+    /// A search finds the value before the one in the newest snapshot, such as a revoked key, even if that newest one is wanted.
+    private func requireNamedState(toRevert found: EarlierState.Found) throws {
+        guard let snapshot = found.snapshot, let changed = found.items.first(where: \.isChanged) else {
+            return
+        }
+        throw ToolError(
+            status: 1,
+            description:
+                "nothing done: \(changed.title) exists in \(store.path), but has changed: \(changed.summary). To go back to the earlier state, "
+                + "add --from \(Escape.shellWord(snapshot)). If it was deleted since the newest snapshot, take a new snapshot first"
+        )
     }
 
     /// A type without a name lists its objects, unless the type has a single unnamed object, such as `crush`.
@@ -118,8 +136,8 @@ struct Undelete: ParsableCommand {
         noteOtherChanges(lost.otherChanges.filter { what.count < 2 || $0.contains(what[1]) })
         guard let from else {
             return .notFound(
-                "nothing to restore: \(name) is still in \(store.path), or in no earlier snapshot. If it was deleted since, take a new "
-                    + "snapshot first; to revert a change, name the earlier time with --from")
+                "nothing to restore: \(name) is unchanged in \(store.path), or is in no earlier snapshot. If it was deleted since, take a new "
+                    + "snapshot first\(near)")
         }
         return .notFound(
             "nothing to restore: \(name) has no change that undelete can revert, or did not exist in \(from)\(near)"
