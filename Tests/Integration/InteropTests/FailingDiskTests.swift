@@ -136,6 +136,7 @@ private final class Operator {
             "setpriv",
             ["--reuid=ceph", "--regid=ceph", "--clear-groups", "\(disk.other.path)/monstore-tool"] + words,
             environment: disk.environment)
+        #expect(!result.errorText.contains(/cannot write [^;]*Input\/output/), "the other disk is blamed")
         let isLastStep = command.contains(/compact|--use/)
         if result.status != 0 || !isLastStep { try follow(result.text + result.errorText) }
     }

@@ -2,7 +2,6 @@ import CephCommands
 import CephCommon
 import CephEncoding
 import MonitorServices
-import MonitorStore
 import NIOCore
 
 /// Commands that concern a single monitor.
@@ -12,8 +11,7 @@ enum MaintenanceCommands {
             let began = monitor.environment.monotonicTime
             monitor.environment.compact(prefixes: nil) { error in
                 monitor.turn {
-                    // A compaction that lacks space says nothing about an earlier read error, so the store is read then too.
-                    if error?.isUnreadableBlock != true { monitor.member.storeFault.tryAgainNow() }
+                    monitor.member.storeFault.tryAgainNow()
                     if let error {
                         return call.reply(
                             CommandReply(

@@ -51,7 +51,7 @@ struct DiskHealth: MonitorComponent {
     }
 
     private var shortageText: String {
-        "a compaction has stopped for lack of space: free some, or stop the monitor and run "
+        "a compaction has stopped for lack of space: free some and run 'ceph tell mon.\(monitor.name) compact', or stop the monitor and run "
             + "'monstore-tool \(Escape.shellWord(environment.dataDirectory)) compact'"
     }
 

@@ -46,9 +46,8 @@ struct DestructiveRepair: ParsableCommand, StoreWritingCommand {
     /// An I/O error says nothing about the data, so it is no reason to drop any without a question.
     private func refuseReadError(in directory: MonitorDirectory) throws {
         do {
-            try SnapshotStore(path: directory.database).forEach { _, _, _ in true }
-        } catch {
-            guard let error = error as? StoreError, error.code == .ioError else { return }
+            try DatabaseDirectory.requireReadable(directory.database)
+        } catch let error as StoreError where error.code == .ioError {
             throw StoreError(
                 .inputOutput,
                 "\(error); nothing was changed. Check the disk (dmesg); if the error lasts, run 'monstore-tool PATH repair'"

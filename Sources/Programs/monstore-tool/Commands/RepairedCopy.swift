@@ -64,7 +64,8 @@ struct RepairedCopy {
         try refuseUnfitCopy()
         if let risk = try scratch.risk(to: original.database) {
             throw refusal(
-                "it would keep the old store, but \(risk); move the copy to a disk that survives a reboot")
+                "the old store would be kept in \(directory), which \(risk); move the copy to a disk that survives a reboot"
+            )
         }
         let kept = StoreExchange.freeName("\(directory)/store.db.before-repair")
         do {
@@ -90,7 +91,7 @@ struct RepairedCopy {
             if skipped > 0 {
                 Terminal.note("\(CephUnits.bytes(UInt64(skipped))) could not be read, and are zeros there")
             }
-        } catch let error as StoreError where error.code == .ioError {
+        } catch let error as StoreError where error.isUnreadableBlock {
             throw ToolError(
                 status: 74,
                 description:
