@@ -79,7 +79,9 @@ public final class DatabaseSnapshot: Sendable {
         lastSequence = max(store.version.lastSequence, memTable.lastSequence)
         nextFileNumber = store.version.nextFileNumber
         oldestLogNumber = store.version.logNumber
-        hasLostLog = logs.isEmpty && store.version.editCount > 1 && oldestLogNumber > 0
+        // RocksDB 6 declares its logs obsolete before it creates the next one, so after a failed start only obsolete logs exist.
+        let hasAnyLog = try !logs.isEmpty || directory.names().contains { FileNames.logNumber($0) != nil }
+        hasLostLog = !hasAnyLog && store.version.editCount > 1 && oldestLogNumber > 0
         manifest = store.manifest
         files = try directory.names().sorted().compactMap { name in
             try directory.status(of: name).map { DatabaseFileInfo(name: name, size: UInt64($0.size)) }

@@ -106,6 +106,12 @@ import Testing
         #expect(try Tool.run(store, "check").status == 65)
     }
 
+    @Test func `An obsolete log shows that no log was deleted`() throws {
+        let store = try copy("small", withoutLog: true)
+        try Data().write(to: URL(filePath: "\(store)/store.db/000001.log"))
+        #expect(try !Tool.run(store, "check").text.contains("the write-ahead log is missing"))
+    }
+
     @Test func `Copies and monmap edits record a deleted log`() throws {
         let store = try copy("small", withoutLog: true)
         try Tool.run(store, "store-copy", "\(store).copy")

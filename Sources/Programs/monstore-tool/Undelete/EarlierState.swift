@@ -17,8 +17,6 @@ struct EarlierState {
     struct Found {
         let lost: RestorableItems
         var items: [RestorableItem]
-        /// The snapshot in which a search has found the named object.
-        var snapshot: String?
     }
 
     /// Compares the present with the state that `--from` names. Without that option, it searches the backup's snapshots.
@@ -28,10 +26,10 @@ struct EarlierState {
         let lost = try compare(open(from), now)
         var found = Found(lost: lost, items: lost.named(words))
         guard found.items.isEmpty, words.count > 1, BackupFile.isBackup(from) else { return found }
-        // The object may have been deleted before the newest snapshot. A change is reverted only to the named state.
+        // The object may have been deleted before the newest snapshot.
         let earlier = try SnapshotSeries(from).earlier
         if !earlier.isEmpty {
-            found.items = try search(earlier, for: words, now).items.filter { !$0.isChanged }
+            found.items = try search(earlier, for: words, now).items
         }
         return found
     }
@@ -51,6 +49,9 @@ struct EarlierState {
     }
 
     /// Takes each item from the newest snapshot in which it differs. A name is searched only until it is found.
+    ///
+    /// A search by name finds only deletions. For a change it would find the value before the present one, such as a revoked
+    /// key, even if the operator wants the present one back.
     private func search(
         _ snapshots: [SnapshotSeries.Snapshot], for words: [String], _ now: any KeyValueReader
     ) throws -> Found {
@@ -58,11 +59,12 @@ struct EarlierState {
         for snapshot in snapshots {
             guard let lost = compare(snapshot, now) else { continue }
             let known = Set(found?.items.map(\.words) ?? [])
-            let new = lost.named(words).filter { !known.contains($0.words) }
+            let matches = lost.named(words).filter { !known.contains($0.words) }
+            let isList = words.isEmpty || Undelete.isList(words, matching: matches)
+            let new = matches.filter { isList || !$0.isChanged }
             found = Found(lost: lost, items: (found?.items ?? []) + new)
-            guard !new.isEmpty, !words.isEmpty, !Undelete.isList(words, matching: new) else { continue }
+            guard !new.isEmpty, !isList else { continue }
             Terminal.note("using \(snapshot.path), the snapshot of \(snapshot.time.toTheSecond) UTC")
-            found?.snapshot = snapshot.path
             break
         }
         guard let found else { throw ToolError.corrupt("none of the earlier snapshots can be read") }

@@ -63,7 +63,7 @@ struct Undelete: ParsableCommand {
         if let warning { Terminal.note(warning) }
         guard (now as? BackupStore)?.gaps.isEmpty != false else {
             throw ToolError.corrupt(
-                "\(store.path) is corrupt, so the objects in its lost part would count as deleted; take a new snapshot"
+                "\(store.path) is corrupt, so the objects in its lost part would count as deleted; take a new snapshot, or choose another"
             )
         }
         let found = try EarlierState(from: from, store: store, scratch: scratch).find(what, missingFrom: now)
@@ -71,7 +71,6 @@ struct Undelete: ParsableCommand {
         let chosen = found.items
         guard !chosen.isEmpty || what.isEmpty else { throw noMatchError(lost) }
         let isList = Self.isList(what, matching: chosen)
-        if !isList { try requireNamedState(toRevert: found) }
         if runsCommands {
             guard !isList else {
                 throw ValidationError(
@@ -100,19 +99,6 @@ struct Undelete: ParsableCommand {
         if what.isEmpty { noteOtherChanges(lost.otherChanges) }
     }
 
-    /// A search finds the value before the one in the newest snapshot, such as a revoked key, even if that newest one is wanted.
-    private func requireNamedState(toRevert found: EarlierState.Found) throws {
-        guard let snapshot = found.snapshot, let changed = found.items.first(where: \.isChanged) else {
-            return
-        }
-        throw ToolError(
-            status: 1,
-            description:
-                "nothing done: \(changed.title) exists in \(store.path), but has changed: \(changed.summary). To go back to the earlier state, "
-                + "add --from \(Escape.shellWord(snapshot)). If it was deleted since the newest snapshot, take a new snapshot first"
-        )
-    }
-
     /// A type without a name lists its objects, unless the type has a single unnamed object, such as `crush`.
     static func isList(_ words: [String], matching items: [RestorableItem]) -> Bool {
         words.count < 2 && items.contains { !$0.name.isEmpty }
@@ -136,8 +122,8 @@ struct Undelete: ParsableCommand {
         noteOtherChanges(lost.otherChanges.filter { what.count < 2 || $0.contains(what[1]) })
         guard let from else {
             return .notFound(
-                "nothing to restore: \(name) is unchanged in \(store.path), or is in no earlier snapshot. If it was deleted since, take a new "
-                    + "snapshot first\(near)")
+                "nothing to restore: \(name) is still in \(store.path), or is in no earlier snapshot. If it was deleted since, take a new "
+                    + "snapshot first; to revert a change, name the earlier time with --from\(near)")
         }
         return .notFound(
             "nothing to restore: \(name) has no change that undelete can revert, or did not exist in \(from)\(near)"
