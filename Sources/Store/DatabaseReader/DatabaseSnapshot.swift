@@ -79,9 +79,6 @@ public final class DatabaseSnapshot: Sendable {
         lastSequence = max(store.version.lastSequence, memTable.lastSequence)
         nextFileNumber = store.version.nextFileNumber
         oldestLogNumber = store.version.logNumber
-        // RocksDB 6 declares its logs obsolete before it creates the next one, so after a failed start only obsolete logs exist.
-        let hasAnyLog = try !logs.isEmpty || directory.names().contains { FileNames.logNumber($0) != nil }
-        hasLostLog = !hasAnyLog && store.version.editCount > 1 && oldestLogNumber > 0
         manifest = store.manifest
         files = try directory.names().sorted().compactMap { name in
             try directory.status(of: name).map { DatabaseFileInfo(name: name, size: UInt64($0.size)) }
@@ -96,6 +93,12 @@ public final class DatabaseSnapshot: Sendable {
         if engine == .rocksDB, logs.isEmpty {
             try OptionsFile.requireLogs(in: directory, names: files.map(\.name))
         }
+        // At a start, RocksDB 6 raises the log number to one above its last log, before it creates the next log.
+        let lastLog = oldestLogNumber &- 1
+        let hasFailedStart =
+            engine == .rocksDB && logs.isEmpty
+            && files.contains { FileNames.logNumber($0.name) == lastLog }
+        hasLostLog = logs.isEmpty && !hasFailedStart && store.version.editCount > 1 && oldestLogNumber > 0
     }
 
     /// Opens the files and reads the logs. RocksDB can rename an obsolete log and overwrite it meanwhile, in

@@ -50,7 +50,7 @@ struct BackupTests {
             monctl auth get-or-create client.nova mon 'allow *'; monctl backup --to backup
             monctl auth rm client.nova; monctl auth get-or-create client.nova mon 'allow r'; monctl backup --to backup
             if monstore-tool backup undelete auth client.nova 2> notes; then exit 1; fi
-            grep 'with --from' notes
+            grep 'changed.*only --from' notes
             monstore-tool backup undelete | grep 'auth client.nova  *changed'
             monctl config set osd osd_max_backfills 3; monctl config set osd debug_ms 1; monctl backup --to backup
             monctl config rm osd osd_max_backfills; monctl backup --to backup

@@ -106,10 +106,10 @@ import Testing
         #expect(try Tool.run(store, "check").status == 65)
     }
 
-    @Test func `An obsolete log shows that no log was deleted`() throws {
+    @Test func `An older log does not stand in for the deleted one`() throws {
         let store = try copy("small", withoutLog: true)
         try Data().write(to: URL(filePath: "\(store)/store.db/000001.log"))
-        #expect(try !Tool.run(store, "check").text.contains("the write-ahead log is missing"))
+        #expect(try Tool.run(store, "check").text.contains("the write-ahead log is missing"))
     }
 
     @Test func `Copies and monmap edits record a deleted log`() throws {

@@ -1,4 +1,5 @@
 import ArgumentParser
+import ByteText
 import ClusterArchive
 import ClusterRecovery
 import MonitorStore
@@ -56,12 +57,16 @@ struct EarlierState {
         _ snapshots: [SnapshotSeries.Snapshot], for words: [String], _ now: any KeyValueReader
     ) throws -> Found {
         var found: Found?
+        var changes: Set<[String]> = []
         for snapshot in snapshots {
             guard let lost = compare(snapshot, now) else { continue }
             let known = Set(found?.items.map(\.words) ?? [])
             let matches = lost.named(words).filter { !known.contains($0.words) }
             let isList = words.isEmpty || Undelete.isList(words, matching: matches)
             let new = matches.filter { isList || !$0.isChanged }
+            for item in matches where !isList && item.isChanged && changes.insert(item.words).inserted {
+                Terminal.note("\(item); only --from \(Escape.shellWord(snapshot.path)) reverts that")
+            }
             found = Found(lost: lost, items: (found?.items ?? []) + new)
             guard !new.isEmpty, !isList else { continue }
             Terminal.note("using \(snapshot.path), the snapshot of \(snapshot.time.toTheSecond) UTC")

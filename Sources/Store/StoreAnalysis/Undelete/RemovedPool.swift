@@ -17,7 +17,7 @@ extension LostPools {
         needs(pool, before, now, &script)
         create(name, pool, before, &script)
         summary += isReplaced ? "; the pool of that name is a new one" : "; its objects are being deleted"
-        return RestorableItem(.pool, name, summary: summary, script: script)
+        return RestorableItem(.pool, name, isChanged: isReplaced, summary: summary, script: script)
     }
 
     /// Adds advice on saving objects while the OSDs are still deleting them.
