@@ -21,6 +21,9 @@ public final class DatabaseSnapshot: Sendable {
     /// Whether the write-ahead log has been deleted. Both engines have a log once they have opened a database, which adds
     /// an edit to the MANIFEST. An offline copy has only one edit, and an engine's repair sets the log number to 0.
     package let hasLostLog: Bool
+    /// Whether the log that the MANIFEST expects is missing, while older ones exist. It may have been deleted, but a failed start
+    /// of RocksDB 6 leaves the same files, and loses nothing.
+    package let hasOnlyObsoleteLogs: Bool
     /// The logs whose last record a power loss has filled with zeros, with the offset of that record.
     package let zeroFilledTails: [String: Int]
     /// Which library wrote the store last.
@@ -93,12 +96,9 @@ public final class DatabaseSnapshot: Sendable {
         if engine == .rocksDB, logs.isEmpty {
             try OptionsFile.requireLogs(in: directory, names: files.map(\.name))
         }
-        // At a start, RocksDB 6 raises the log number to one above its last log, before it creates the next log.
-        let lastLog = oldestLogNumber &- 1
-        let hasFailedStart =
-            engine == .rocksDB && logs.isEmpty
-            && files.contains { FileNames.logNumber($0.name) == lastLog }
-        hasLostLog = logs.isEmpty && !hasFailedStart && store.version.editCount > 1 && oldestLogNumber > 0
+        let lacksLog = logs.isEmpty && store.version.editCount > 1 && oldestLogNumber > 0
+        hasOnlyObsoleteLogs = lacksLog && files.contains { FileNames.logNumber($0.name) != nil }
+        hasLostLog = lacksLog && !hasOnlyObsoleteLogs
     }
 
     /// Opens the files and reads the logs. RocksDB can rename an obsolete log and overwrite it meanwhile, in

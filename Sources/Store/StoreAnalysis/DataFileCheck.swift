@@ -49,7 +49,7 @@ extension StoreChecker {
 
         /// - Parameter release: `min_mon_release` of the newest monmap.
         func findings(release: CephRelease) -> [Finding] {
-            fileFindings(release: release) + losses
+            fileFindings(release: release) + [checkLog(), checkDroppedTables()].compactMap(\.self)
         }
 
         /// The losses that only the directory shows, so that a copy of the keys hides them.
@@ -123,7 +123,9 @@ extension StoreChecker {
         }
 
         /// The loss of the last commits, of which an engine leaves no trace once it has opened the database.
-        package var lostLog: Finding? {
+        package var lostLog: Finding? { checkLog().flatMap { $0.severity == .error ? $0 : nil } }
+
+        private func checkLog() -> Finding? {
             guard let directory else { return nil }
             let synced = directory.path.flatMap { SyncedWrites(in: $0, database: directory.database) }
             // Other checks report a database that cannot be opened.
@@ -133,6 +135,14 @@ extension StoreChecker {
                     "start the monitor while the others have a quorum, and it copies their store; "
                     + "to accept the loss instead, remove \(SyncedWrites.fileName)"
                 return Finding(.error, SyncedWrites.fileName, loss, fix: .advice(advice))
+            }
+            if files.hasOnlyObsoleteLogs {
+                return Finding(
+                    .warning, "store.db",
+                    "the newest write-ahead log is absent: either it was deleted with the last commits, or the last start has failed early",
+                    fix: .advice(
+                        "if a *.log file was deleted, put it back or use another monitor's store; otherwise start the monitor"
+                    ))
             }
             guard files.hasLostLog else { return nil }
             return Finding(

@@ -109,7 +109,9 @@ import Testing
     @Test func `An older log does not stand in for the deleted one`() throws {
         let store = try copy("small", withoutLog: true)
         try Data().write(to: URL(filePath: "\(store)/store.db/000001.log"))
-        #expect(try Tool.run(store, "check").text.contains("the write-ahead log is missing"))
+        #expect(
+            try Tool.run(store, "check").text.contains(
+                "WARNING store.db: the newest write-ahead log is absent"))
     }
 
     @Test func `Copies and monmap edits record a deleted log`() throws {

@@ -118,7 +118,9 @@ struct Undelete: ParsableCommand {
             return ToolError(
                 status: 64, description: "invalid object type '\(what[0])': expected one of \(kinds)")
         }
-        let near = lost.all.map(\.title).nearest(to: name).map { "; did you mean '\($0)'?" } ?? ""
+        let near =
+            lost.all.map(\.title).filter { $0 != name }.nearest(to: name).map { "; did you mean '\($0)'?" }
+            ?? ""
         noteOtherChanges(lost.otherChanges.filter { what.count < 2 || $0.contains(what[1]) })
         guard let from else {
             return .notFound(

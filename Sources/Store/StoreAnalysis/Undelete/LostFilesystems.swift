@@ -10,7 +10,8 @@ enum LostFilesystems {
         let (oldPools, newPools) = (try before.osdMap, try now.osdMap)
         return old.filesystems.flatMap { id, filesystem -> [RestorableItem] in
             guard let present = new.filesystems[id] else {
-                return [removed(filesystem, old, oldPools, newPools)]
+                let isReplaced = new.filesystem(named: filesystem.mdsMap.fsName) != nil
+                return [removed(filesystem, old, oldPools, newPools, isReplaced: isReplaced)]
             }
             return changed(filesystem.mdsMap, present.mdsMap, newPools)
         }
@@ -88,7 +89,7 @@ enum LostFilesystems {
     }
 
     private static func removed(
-        _ filesystem: Filesystem, _ old: FSMap, _ oldPools: OSDMap, _ newPools: OSDMap
+        _ filesystem: Filesystem, _ old: FSMap, _ oldPools: OSDMap, _ newPools: OSDMap, isReplaced: Bool
     ) -> RestorableItem {
         let map = filesystem.mdsMap
         func name(_ pool: Int64) -> String {
@@ -108,7 +109,7 @@ enum LostFilesystems {
         }
         if lost.isEmpty { create(filesystem, old, newPools, name, &script) }
         return RestorableItem(
-            .fs, map.fsName,
+            .fs, map.fsName, isChanged: isReplaced,
             summary:
                 "metadata in '\(name(map.metadataPool))', data in \(map.dataPools.map { "'\(name($0))'" }.joined(separator: ", "))",
             script: script)
