@@ -97,7 +97,8 @@ public final class DatabaseSnapshot: Sendable {
             try OptionsFile.requireLogs(in: directory, names: files.map(\.name))
         }
         let lacksLog = logs.isEmpty && store.version.editCount > 1 && oldestLogNumber > 0
-        hasOnlyObsoleteLogs = lacksLog && files.contains { FileNames.logNumber($0.name) != nil }
+        hasOnlyObsoleteLogs =
+            lacksLog && engine == .rocksDB && files.contains { FileNames.logNumber($0.name) != nil }
         hasLostLog = lacksLog && !hasOnlyObsoleteLogs
     }
 

@@ -49,7 +49,7 @@ extension StoreChecker {
 
         /// - Parameter release: `min_mon_release` of the newest monmap.
         func findings(release: CephRelease) -> [Finding] {
-            fileFindings(release: release) + [checkLog(), checkDroppedTables()].compactMap(\.self)
+            fileFindings(release: release) + losses
         }
 
         /// The losses that only the directory shows, so that a copy of the keys hides them.
@@ -122,10 +122,8 @@ extension StoreChecker {
             return UInt64(String(decoding: digits, as: UTF8.self)) != nil
         }
 
-        /// The loss of the last commits, of which an engine leaves no trace once it has opened the database.
-        package var lostLog: Finding? { checkLog().flatMap { $0.severity == .error ? $0 : nil } }
-
-        private func checkLog() -> Finding? {
+        /// The certain or possible loss of the last commits, of which an engine leaves no trace once it has opened the database.
+        package var lostLog: Finding? {
             guard let directory else { return nil }
             let synced = directory.path.flatMap { SyncedWrites(in: $0, database: directory.database) }
             // Other checks report a database that cannot be opened.
@@ -139,7 +137,7 @@ extension StoreChecker {
             if files.hasOnlyObsoleteLogs {
                 return Finding(
                     .warning, "store.db",
-                    "the newest write-ahead log is absent: either it was deleted with the last commits, or the last start has failed early",
+                    "the newest write-ahead log is absent: either it was deleted with the last commits, or the last start failed early",
                     fix: .advice(
                         "if a *.log file was deleted, put it back or use another monitor's store; otherwise start the monitor"
                     ))

@@ -106,12 +106,13 @@ import Testing
         #expect(try Tool.run(store, "check").status == 65)
     }
 
-    @Test func `An older log does not stand in for the deleted one`() throws {
-        let store = try copy("small", withoutLog: true)
+    /// RocksDB's files look the same after a start that has failed early.
+    @Test(arguments: [("small", "ERROR"), ("small-reef", "WARNING")])
+    func `An older log does not stand in for the deleted one`(fixture: String, severity: String) throws {
+        let store = try copy(fixture, withoutLog: true)
         try Data().write(to: URL(filePath: "\(store)/store.db/000001.log"))
-        #expect(
-            try Tool.run(store, "check").text.contains(
-                "WARNING store.db: the newest write-ahead log is absent"))
+        #expect(try Tool.run(store, "check").text.contains("\(severity) store.db: the"))
+        #expect(try Tool.run(store, "compact").status == 65)
     }
 
     @Test func `Copies and monmap edits record a deleted log`() throws {

@@ -1,4 +1,5 @@
 import Consensus
+import DatabaseReader
 import Monitor
 import MonitorStore
 
@@ -80,6 +81,14 @@ final class DaemonStore {
         case .unsyncedTail(let hole, let directory):
             log.note(try StoreVerification.trim(at: hole, of: directory, in: files.directory))
             sequence = try StoreVerification.run(on: directory, in: files.directory, tableTime: tableTime)
+        }
+        // Without a record of its synced writes, the store comes from ceph-mon.
+        if SyncedWrites(in: files.directory, database: files.database) == nil,
+            (try? SnapshotStore(path: files.database))?.snapshot.hasOnlyObsoleteLogs == true
+        {
+            log.note(
+                "the newest write-ahead log is absent; unless the last start failed early, the last commits are lost",
+                level: -1)
         }
         let database = try StoreTasks.open(configuration) { log.note($0, level: -1) }
         try files.restoreBackendFile()
