@@ -53,7 +53,10 @@ package struct CheckReport: Sendable {
 
     /// The findings that forbid using the store as it is: errors, recorded gaps and a pending sync.
     package var defects: [Finding] {
-        let gaps = [RepairDoubts.key.description, StoreChecker.SmallFiles.droppedTables]
+        let gaps = [
+            RepairDoubts.key.description, StoreChecker.SmallFiles.droppedTables,
+            StoreChecker.SmallFiles.database,
+        ]
         let sync = pendingSync
         return faults.filter { $0.severity == .error || gaps.contains($0.location) || $0 == sync }
     }

@@ -136,20 +136,24 @@ extension StoreChecker {
             }
             if files.hasOnlyObsoleteLogs {
                 return Finding(
-                    .warning, "store.db",
+                    .warning, Self.database,
                     "the newest write-ahead log is absent: either it was deleted with the last commits, or the last start failed early",
                     fix: .advice(
-                        "if a *.log file was deleted, put it back or use another monitor's store; otherwise start the monitor"
+                        "if a *.log file was deleted, put it back or use another monitor's store; otherwise start the monitor, "
+                            + "or accept the doubt with `monstore-tool PATH repair`"
                     ))
             }
             guard files.hasLostLog else { return nil }
             return Finding(
-                .error, "store.db", "the write-ahead log is missing, and with it the last commits",
+                .error, Self.database, "the write-ahead log is missing, and with it the last commits",
                 fix: .advice(
                     "put the deleted *.log file back, or replace this monitor; if no other has an intact "
                         + "store, run `monstore-tool recover`, or accept the loss with `monstore-tool PATH repair`"
                 ))
         }
+
+        /// The location of the findings about a missing log.
+        static let database = "store.db"
 
         /// The directory into which the repair functions of both engines move the tables that they give up.
         static let droppedTables = "store.db/lost"

@@ -113,6 +113,7 @@ import Testing
         try Data().write(to: URL(filePath: "\(store)/store.db/000001.log"))
         #expect(try Tool.run(store, "check").text.contains("\(severity) store.db: the"))
         #expect(try Tool.run(store, "compact").status == 65)
+        #expect(try !Tool.run(store, "compare").text.contains("start from"))
     }
 
     @Test func `Copies and monmap edits record a deleted log`() throws {

@@ -68,7 +68,7 @@ enum StoreVerification {
     }
 
     /// The engine would start a new log, and the store would then pass for intact.
-    static func refuseLostLog(in files: DatabaseSnapshot) throws {
+    private static func refuseLostLog(in files: DatabaseSnapshot) throws {
         guard files.hasLostLog else { return }
         throw StoreError(
             .corruption,

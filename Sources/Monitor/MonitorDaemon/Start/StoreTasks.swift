@@ -7,6 +7,7 @@ import Monitor
 import MonitorServices
 import MonitorStore
 import NIOCore
+import StoreAnalysis
 import SystemPackage
 import SystemSupport
 
@@ -252,16 +253,13 @@ enum StoreTasks {
         if let lockout = lockout(in: configuration) { Terminal.note("warning: \(lockout)") }
     }
 
-    private static func refuseLostLog(in directory: String) throws {
-        // Opening reports a store that cannot be read.
-        guard let store = try? SnapshotStore(path: "\(directory)/store.db") else { return }
-        do {
-            try StoreVerification.refuseLostLog(in: store.snapshot)
-        } catch {
-            throw UsageError(
-                "nothing changed in \(directory): \(error); otherwise \(StoreAdvice(directory: directory).repair)"
-            )
-        }
+    /// Opening the store would erase the evidence of the loss.
+    private static func refuseLostLog(in path: String) throws {
+        guard let directory = try? MonitorDirectory(path: path),
+            let loss = StoreChecker.SmallFiles(directory).lostLog
+        else { return }
+        let fix = loss.fixText(path: path).map { "; \($0)" } ?? ""
+        throw UsageError("nothing changed: in \(path), \(loss.sentence)\(fix)")
     }
 
     /// Nil also for a store that cannot be loaded, which the start reports.
