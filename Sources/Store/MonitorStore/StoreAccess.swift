@@ -78,7 +78,9 @@ package struct StoreAccess {
 
     /// Replaces a small file atomically and durably. The new file has this owner and mode before it gets its name.
     package func replace(_ path: String, with bytes: [UInt8], mode: UInt32? = nil) throws(SystemError) {
-        let path = try WriteTarget.replaceable(path)
+        // The link that an exchange has made must itself be replaced, because its target is about to be removed.
+        let isOwnLink = FileSystem.linkTarget(of: path) == StoreExchange.innerBackend
+        let path = try isOwnLink ? path : WriteTarget.replaceable(path)
         let temporary = "\(path).new"
         try? FileSystem.remove(temporary)
         defer { try? FileSystem.remove(temporary) }

@@ -17,7 +17,7 @@ import SystemSupport
 ///
 /// The old database is locked from the start, so that no monitor can write to it.
 public final class StoreExchange {
-    private static let innerBackend = "store.db/kv_backend"
+    static let innerBackend = "store.db/kv_backend"
     /// The file by which a database with a kept name shows that it has never been the store.
     static let unusedMark = "NEVER-USED"
 
