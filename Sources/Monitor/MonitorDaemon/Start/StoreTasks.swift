@@ -259,7 +259,8 @@ enum StoreTasks {
             let loss = StoreChecker.SmallFiles(directory).lostLog
         else { return }
         let fix = loss.fixText(path: path).map { "; \($0)" } ?? ""
-        throw UsageError("nothing changed: in \(path), \(loss.sentence)\(fix)")
+        let advice = fix.replacing("monstore-tool PATH ", with: "monstore-tool \(Escape.shellWord(path)) ")
+        throw UsageError("nothing changed: in \(path), \(loss.sentence)\(advice)")
     }
 
     /// Nil also for a store that cannot be loaded, which the start reports.
