@@ -337,6 +337,12 @@ final class DiagnosisTests {
         #expect(blamed == ["- login_failed"])
     }
 
+    @Test func `a refusal does not blame a key that was never offered`() {
+        for index in 0..<3 { reply(index, "peon", quorum: [0, 1, 2]) }
+        login = .refused
+        #expect(text.contains("offered no key"))
+    }
+
     @Test func `an untested client is no fault, and no proof that there is none`() {
         for index in 0..<3 { reply(index, "peon", quorum: [0, 1, 2]) }
         #expect(text.contains("No fault found."))

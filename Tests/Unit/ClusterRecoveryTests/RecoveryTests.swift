@@ -118,6 +118,16 @@ import Testing
         #expect(messages.joined().contains("monmap --only a"))
     }
 
+    @Test mutating func `The short path is not offered beside a store of another history`() throws {
+        settings.dataDirectory = try addStore("ceph/mon/ceph-a")
+        settings.members = ["a,b=10.0.0.2"]
+        let first = try makeRecovery()
+        _ = try first.apply(first.makePlan())
+        try addStore("ceph/mon/ceph-c")
+        // Any message is recorded as an issue.
+        #expect(throws: UnchosenSides.self) { try makeRecovery().makePlan() }
+    }
+
     @Test func `Undo is refused once the new monitor has committed`() throws {
         let store = try addStore("ceph/mon/ceph-a")
         let recovery = try makeRecovery()
@@ -208,7 +218,7 @@ import Testing
         }
         let store = try SnapshotStore(path: "\(Fixtures.directory)/stores/small/store.db")
         var lines: [String] = []
-        let age = StoreAge(of: StoreProfile(store).osdMap, root: host.path) { lines.append($0) }
+        let age = StoreAge(of: store, root: host.path) { lines.append($0) }
         #expect("\(age)" == "unknown")
         #expect(lines.count == 1 && lines[0].hasPrefix("osd.3 was not checked"), "\(lines)")
     }

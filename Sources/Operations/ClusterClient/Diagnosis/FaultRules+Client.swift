@@ -52,20 +52,29 @@ extension FaultRules {
         monitors.filter(cluster.isInQuorum).compactMap(\.local).first { $0.keys != nil }
     }
 
-    /// The monitors refuse a wrong key and a key without monitor capabilities alike. Only their store tells the two apart.
+    /// A refusal looks the same for all its causes. Only the monitors' store can show that the key is one of them.
     private var refusal: QuorumFinding {
         let name = host.client.name
+        guard let offered = host.client.keyring.keys[name] else {
+            return QuorumFinding(
+                .loginFailed, "the monitors refuse \(name), which has offered no key",
+                advice:
+                    "check this host's keyring, and that auth_client_required matches the monitors' auth_ options"
+            )
+        }
         let fact = "the monitors refuse \(host.clientKeyText)"
         guard let keeper = keeperOfKeys else {
             return QuorumFinding(
-                .loginFailed, "\(fact): either it is not theirs, or it has no monitor capabilities",
-                advice: "compare it with 'ceph auth get \(name)' on a host on which 'ceph' works, or run "
-                    + "'monctl doctor' as root on a monitor's host")
+                .loginFailed, fact,
+                advice:
+                    "the key may be wrong or lack monitor capabilities: compare it with 'ceph auth get \(name)' on a host "
+                    + "on which 'ceph' works. The monitors may also refuse its cipher, or this host's auth_ and ms_ options"
+            )
         }
         guard let stored = keeper.keys?[name] else {
             return QuorumFinding(.loginFailed, "\(fact), and the store of mon.\(keeper.name) has no \(name)")
         }
-        guard stored.key.secret == host.client.keyring.keys[name]?.key.secret else {
+        guard stored.key.secret == offered.key.secret else {
             return QuorumFinding(
                 .loginFailed, "\(fact), and the store of mon.\(keeper.name) has a different key",
                 advice: "put the output of this command into the keyring: \(asMonitor(keeper)) auth get "

@@ -21,8 +21,8 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
             monitors remain, make the same change in each of their stores.
 
             If the cluster kept running after this store was last written, OSDs will delete the pools \
-            created since. If an OSD on this host has a newer osdmap, the command requires confirmation \
-            or --yes. If the local OSDs give no evidence either way, it asks only on a terminal.
+            created since. If an OSD on this host has a newer osdmap or one of another history, the \
+            command requires confirmation or --yes. If the local OSDs give no evidence either way, it asks only on a terminal.
 
             An edit checks the store first. Errors and recorded gaps require confirmation or --yes, and a \
             store with a pending sync is refused.
@@ -123,7 +123,8 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
 
     /// Prints the age of the store. If an outdated store runs alone, OSDs delete the pools that it lacks.
     private func reportAge(_ directory: MonitorDirectory) throws -> StoreAge {
-        let profile = try StoreProfile(SnapshotStore(path: directory.database))
+        let snapshot = try SnapshotStore(path: directory.database)
+        let profile = StoreProfile(snapshot)
         let now = UInt32(clamping: Int(Date().timeIntervalSince1970))
         let last = profile.lastChange.map { time in
             let minutes = (now > time.seconds ? now - time.seconds : 0) / 60
@@ -132,7 +133,7 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
                 ? "\(minutes) minutes" : minutes < 2880 ? "\(minutes / 60) hours" : "\(minutes / 1440) days"
             return "\(time.toTheSecond) UTC, \(age) ago"
         }
-        let age = StoreAge(of: profile.osdMap) { Terminal.note($0) }
+        let age = StoreAge(of: snapshot) { Terminal.note($0) }
         let meaning =
             switch age {
             case .newest: "No active OSD on this host has a newer osdmap"

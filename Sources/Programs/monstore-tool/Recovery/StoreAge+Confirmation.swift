@@ -31,12 +31,12 @@ extension StoreAge {
     /// Requires confirmation if a store is outdated and has no other monitor to sync from.
     /// - Parameter path: a database or a data directory.
     static func refuseOld(_ path: String, unless yes: Bool, isAlone: Bool = false) throws {
-        let profile: StoreProfile
-        do { profile = StoreProfile(try SnapshotStore(path: MonitorDirectory(path: path).database)) } catch {
+        let store: SnapshotStore
+        do { store = try SnapshotStore(path: MonitorDirectory(path: path).database) } catch {
             return Terminal.note("the store was not compared with the OSDs: \(error)")
         }
-        guard isAlone || profile.monMap?.count == 1 else { return }
-        try StoreAge(of: profile.osdMap) { Terminal.note($0) }.requireConfirmation(
+        guard isAlone || StoreProfile(store).monMap?.count == 1 else { return }
+        try StoreAge(of: store) { Terminal.note($0) }.requireConfirmation(
             unless: yes, asksIfUnknown: false)
     }
 }

@@ -1,4 +1,7 @@
+import CephEncoding
 import CephPlacement
+import CephTypes
+import MonitorStore
 
 /// The newest map that an OSD has.
 package struct SeenMap: Sendable {
@@ -74,5 +77,15 @@ struct DivergedMaps {
             && seen.pools.allSatisfy { number, pool in
                 newest.pools[number].map { $0.createTime == pool.createTime } ?? true
             }
+    }
+}
+
+extension OSDMap {
+    /// Whether `seen` is this map or one of its predecessors.
+    /// - Parameter store: the store that has this map.
+    package func continues(_ seen: OSDMap, in store: any KeyValueReader) -> Bool {
+        DivergedMaps.isOfOneHistory(seen, self) { epoch in
+            try? store.value(of: .full(StorePrefix.osdMap, epoch)).map { try OSDMap.decode(from: $0) }
+        }
     }
 }

@@ -108,9 +108,10 @@ extension Rescue {
         if !diverged.clashing.isEmpty {
             losses.append(
                 RescueLoss(
-                    what: "perhaps objects of \(diverged.clashing.joined(separator: ", "))",
+                    what: "the pools \(diverged.clashing.joined(separator: ", "))",
                     meaning:
-                        "two pools had the same id, one in each history: check their objects before you write"
+                        "two pools had the same id, one in each history, and the new map can have only one. The other's objects stay on its OSDs, "
+                        + "where no pool may list them: export them with ceph-objectstore-tool before you start those OSDs"
                 ))
         }
         return losses
