@@ -66,7 +66,9 @@ let package = Package(
     targets: [
         .systemLibrary(
             name: "CLevelDB", path: "Sources/System/C/CLevelDB", providers: [.apt(["libleveldb-dev"])]),
-        .target(name: "CLevelDBFiles", dependencies: ["CLevelDB"], path: "Sources/System/C/CLevelDBFiles"),
+        .target(
+            name: "CLevelDBFiles", dependencies: ["CLevelDB", "CWriteAheadLog"],
+            path: "Sources/System/C/CLevelDBFiles"),
         .systemLibrary(name: "CLinux", path: "Sources/System/C/CLinux"),
         .systemLibrary(
             name: "COpenSSL", path: "Sources/System/C/COpenSSL", pkgConfig: "libcrypto",
@@ -84,7 +86,10 @@ let package = Package(
             name: "CXXHash", path: "Sources/System/C/CXXHash", linkerSettings: [.linkedLibrary("xxhash")]),
         .systemLibrary(
             name: "CRocksDB", path: "Sources/System/C/CRocksDB", providers: [.apt(["librocksdb-dev"])]),
-        .target(name: "CRocksDBFiles", dependencies: ["CRocksDB"], path: "Sources/System/C/CRocksDBFiles"),
+        .target(
+            name: "CRocksDBFiles", dependencies: ["CRocksDB", "CWriteAheadLog"],
+            path: "Sources/System/C/CRocksDBFiles"),
+        .target(name: "CWriteAheadLog", path: "Sources/System/C/CWriteAheadLog"),
 
         .target(name: "CCRC32C", path: "Sources/System/C/CCRC32C"),
         .target(name: "CCrashReport", path: "Sources/System/C/CCrashReport"),
@@ -121,8 +126,9 @@ let package = Package(
         .target(
             name: "MonitorStore",
             dependencies: [
-                "ByteText", "CLevelDB", "CLevelDBFiles", "CLinux", "CRocksDB", "CRocksDBFiles", "CephCommon",
-                "CephEncoding", "DatabaseReader", "LevelDBWriter", "SystemSupport", nio, system,
+                "ByteText", "CLevelDB", "CLevelDBFiles", "CLinux", "CRocksDB", "CRocksDBFiles",
+                "CWriteAheadLog", "CephCommon", "CephEncoding", "DatabaseReader", "LevelDBWriter",
+                "SystemSupport", nio, system,
             ], path: "Sources/Store/MonitorStore", swiftSettings: uncheckedExclusivity),
         .target(
             name: "StoreAnalysis",

@@ -26,11 +26,12 @@ Trace = list[tuple[float, float]]
 
 @dataclass
 class Server:
-    """A server program, and the root in which it runs."""
+    """A server program, the root in which it runs, and a monitor's engine."""
 
     name: str
     program: str
     root: Root
+    engine: str = "rocksdb"
 
 
 @dataclass
@@ -45,14 +46,16 @@ class Commits:
 class Cluster:
     """The processes of one cluster, which are killed when `stack` is closed."""
 
-    def __init__(self, server: Server, size: int, scratch: Path, stack: contextlib.ExitStack, own_disks: bool) -> None:
+    def __init__(self, server: Server, size: int, scratch: Path, stack: contextlib.ExitStack, file_system: str | None) -> None:
+        """With `file_system`, each member has its own on a loop device."""
         self.server = server
         self.ids = list("abcde"[:size])
         self.lab = lab.cluster.Cluster(Path(tempfile.mkdtemp(dir=scratch)), server.root)
         for member in self.ids:
             self._disk(member).mkdir()
-            if own_disks:
-                stack.enter_context(faults.own_disk(server.root / self._disk(member), self.lab.directory / f"{member}.image"))
+            if file_system:
+                image = self.lab.directory / f"{member}.image"
+                stack.enter_context(faults.own_disk(server.root / self._disk(member), image, file_system))
         stack.callback(self.lab.close)
 
     def _disk(self, member: str) -> Path:
@@ -89,13 +92,13 @@ class MonitorCluster(Cluster):
     """Monitors of swift-ceph-mon or ceph-mon, loaded by monbench."""
 
     def __init__(self, server: Server, size: int, scratch: Path, stack: contextlib.ExitStack, monbench: str,
-                 own_disks: bool = False, settings: tuple[str, ...] = ()) -> None:
-        super().__init__(server, size, scratch, stack, own_disks)
+                 file_system: str | None = None, settings: tuple[str, ...] = ()) -> None:
+        super().__init__(server, size, scratch, stack, file_system)
         self._monbench = monbench
         self._conf = self.lab.conf
         program = server.root.command(server.program)
         lines = ["mon_cluster_log_file = $run_dir/cluster.$id.log", "mon_data = $run_dir/$id.disk/data",
-                 "mon_keyvaluedb = rocksdb", *settings]
+                 f"mon_keyvaluedb = {server.engine}", *settings]
         self.lab.create_monitors(program, "\n".join(lines), [self._address(member) for member in self.ids])
         for member in self.ids:
             self.lab.start(member, *self._launcher(member), *program, "-i", member, "-f")
@@ -191,8 +194,8 @@ class StretchCluster(MonitorCluster):
 class EtcdCluster(Cluster):
     """Members of etcd, loaded by etcd's own benchmark program."""
 
-    def __init__(self, server: Server, size: int, scratch: Path, stack: contextlib.ExitStack, own_disks: bool = False) -> None:
-        super().__init__(server, size, scratch, stack, own_disks)
+    def __init__(self, server: Server, size: int, scratch: Path, stack: contextlib.ExitStack, file_system: str | None = None) -> None:
+        super().__init__(server, size, scratch, stack, file_system)
         self._ports = {member: next(PORTS) for member in self.ids}
         self._rates: dict[int, float] = {}
         peers = {member: f"http://127.0.0.1:{next(PORTS)}" for member in self.ids}

@@ -9,9 +9,11 @@ from .commands import require, run
 
 
 @contextlib.contextmanager
-def own_disk(mount_point: Path, image: Path) -> Iterator[None]:
+def own_disk(mount_point: Path, image: Path, file_system: str = "ext4") -> Iterator[None]:
     """Mounts a new file system of 1 GB, which can be frozen without affecting others."""
-    run("mkfs.ext4", "-q", "-E", "lazy_itable_init=0,lazy_journal_init=0", image, "1G")
+    options = ["-E", "lazy_itable_init=0,lazy_journal_init=0"] if file_system == "ext4" else []
+    run("truncate", "--size=1G", image)
+    run(f"mkfs.{file_system}", "-q", *options, image)
     run("mount", "-o", "loop", image, mount_point)
     try:
         yield

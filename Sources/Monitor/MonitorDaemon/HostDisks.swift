@@ -2,21 +2,31 @@ import FoundationEssentials
 import SystemSupport
 
 /// Identifies the disks that hold a directory (src/common/blkdev.cc).
-enum HostDisks {
+package enum HostDisks {
     /// Returns the metadata fields `devices`, `device_ids` and `device_paths`: lists of names, of `name=id`,
     /// and of `name=path`.
     static func metadata(of directory: String, root: String = "") -> [String: String] {
-        guard let device = try? FileStatus(of: directory).identity.device else { return [:] }
-        // Splits the device number like glibc's major() and minor().
-        let major = device >> 8 & 0xfff | device >> 32 & ~0xfff
-        let minor = device & 0xff | device >> 12 & ~0xff
-        let disks = wholeDisks(at: "\(root)/sys/dev/block/\(major):\(minor)").sorted()
+        guard let link = deviceLink(of: directory) else { return [:] }
+        let disks = wholeDisks(at: root + link).sorted()
         let ids = disks.compactMap { disk in identity(of: disk, root).map { "\(disk)=\($0)" } }
         let paths = disks.compactMap { disk in path(of: disk, root).map { "\(disk)=\($0)" } }
         return [
             "devices": disks.joined(separator: ","), "device_ids": ids.joined(separator: ","),
             "device_paths": paths.joined(separator: ","),
         ]
+    }
+
+    /// The kernel's name of the device that holds a directory, such as "sda2".
+    package static func blockDevice(of directory: String) -> String? {
+        deviceLink(of: directory).map { URL(fileURLWithPath: $0).resolvingSymlinksInPath().lastPathComponent }
+    }
+
+    private static func deviceLink(of directory: String) -> String? {
+        guard let device = try? FileStatus(of: directory).identity.device else { return nil }
+        // Splits the device number like glibc's major() and minor().
+        let major = device >> 8 & 0xfff | device >> 32 & ~0xfff
+        let minor = device & 0xff | device >> 12 & ~0xff
+        return "/sys/dev/block/\(major):\(minor)"
     }
 
     /// The disk of a partition, or the disks that a mapped device consists of.

@@ -36,6 +36,8 @@ struct BenchReport {
     let results: [BenchResult]
     let valueSize: Int
     let synced: Bool
+    /// The file system of the store; nil for a cluster, whose clients cannot see it.
+    var fileSystem: String?
 
     private var floor: Double {
         let floors = results.filter { $0.name == "fsync floor" }.map { $0.percentile(50) }
@@ -43,7 +45,8 @@ struct BenchReport {
     }
 
     var text: String {
-        var lines = ["\(valueSize)-byte values, \(synced ? "synced" : "not synced"); latencies in ms", ""]
+        let writes = (synced ? "synced" : "not synced") + (fileSystem.map { ", on \($0)" } ?? "")
+        var lines = ["\(valueSize)-byte values, \(writes); latencies in ms", ""]
         // Only `monbench store` measures the fsync floor.
         let hasFloor = floor > 0
         lines.append(
@@ -107,6 +110,7 @@ struct BenchReport {
 
         let valueSize: Int
         let synced: Bool
+        let fileSystem: String?
         let floorMs: Double
         let runs: [Run]
     }
@@ -118,7 +122,8 @@ struct BenchReport {
                 meanMs: $0.mean, p50Ms: $0.percentile(50), p90Ms: $0.percentile(90),
                 p99Ms: $0.percentile(99), p999Ms: $0.percentile(99.9), maxMs: $0.maximum)
         }
-        return Document(valueSize: valueSize, synced: synced, floorMs: floor, runs: runs)
+        return Document(
+            valueSize: valueSize, synced: synced, fileSystem: fileSystem, floorMs: floor, runs: runs)
     }
 }
 

@@ -15,7 +15,7 @@ struct StoreBench: ParsableCommand {
         abstract: "Commits through Paxos, the services and a store in this process, without a network.",
         discussion: """
             Each proposer sends 'config-key set' and waits for the reply before sending the next. The fsync \
-            floor is the time to append and sync the same number of bytes on the same disk.
+            floor is the time to overwrite and sync the same number of bytes on the same disk.
 
               monbench store --directory /var/lib/ceph --proposers 1,32
               monbench store --engines leveldb,rocksdb -f json
@@ -99,23 +99,28 @@ struct StoreBench: ParsableCommand {
         }
         // Measure the floor again, because the disk's speed may have changed during the runs.
         results.append(try SyncFloor.measure(in: scratch, size: valueSize + 600, count: commits / 2))
-        let report = BenchReport(results: results, valueSize: valueSize, synced: sync)
+        let report = BenchReport(
+            results: results, valueSize: valueSize, synced: sync,
+            fileSystem: MeasuredDisk.fileSystem(of: scratch))
         print(format == .json ? try jsonText(report.document) : report.text)
     }
 }
 
-/// Measures the time to append and sync a record, which is the lower bound for a commit.
+/// Measures the time to overwrite and sync a record, which is the lower bound for a commit.
 enum SyncFloor {
     static func measure(in directory: String, size: Int, count: Int) throws -> BenchResult {
         let path = "\(directory)/floor"
         let file = try OpenFile(overwriting: path, mode: 0o600)
         defer { try? FileSystem.remove(path) }
-        let bytes = [UInt8](repeating: 0x5a, count: size)
+        let record = ByteBuffer(repeating: 0x5a, count: size)
+        let slots = 64
+        for slot in 0..<slots { try file.writeBuffer(record, at: slot * size) }
+        try file.sync()
         var result = BenchResult(name: "fsync floor", proposers: 1)
         let began = ContinuousClock.now
-        for _ in 0..<max(count, 50) {
+        for index in 0..<max(count, 50) {
             let start = ContinuousClock.now
-            try file.write(bytes)
+            try file.writeBuffer(record, at: index % slots * size)
             try file.syncData()
             result.record(ContinuousClock.now - start)
         }

@@ -102,17 +102,25 @@ public final class DatabaseSnapshot: Sendable {
         hasLostLog = lacksLog && !hasOnlyObsoleteLogs
     }
 
-    /// Opens the files and reads the logs. RocksDB can rename an obsolete log and overwrite it meanwhile, in
-    /// which case everything is read again.
+    /// Opens the files and reads the logs. Everything is read again if a writer may have interfered: RocksDB can rename an
+    /// obsolete log and overwrite it, and a record that is replacing a log's padding looks corrupt until it is complete.
     private static func read(
         _ opener: StoreOpener, _ directory: OpenDirectory
     ) throws -> (StoreFiles, LogContents) {
         var suspect: String?
+        var suspectedCorruption: String?
         for _ in 0..<mostTries {
             let store = try opener.open()
             let result = Result { try LogContents(store.logs, in: directory) }
             let isOverwritten = try store.logs.contains { try directory.hasRenamed($0.file, from: $0.name) }
             if isOverwritten { continue }
+            if case .failure(let error as DatabaseReaderError) = result, error.kind == .corruption,
+                error.description != suspectedCorruption
+            {
+                suspectedCorruption = error.description
+                for log in store.logs { log.file.waitForWrite() }
+                continue
+            }
             let logs = try result.get()
             guard let table = try ForgottenTables.first(beside: store, logs, in: directory) else {
                 try logs.requireStart(after: store.version.lastSequence, in: directory)
@@ -125,7 +133,7 @@ public final class DatabaseSnapshot: Sendable {
         }
         throw DatabaseReaderError(
             .changing, file: directory.displayName,
-            reason: "a writer recycled the logs during each of \(mostTries) attempts to read them")
+            reason: "a writer changed the logs during each of \(mostTries) attempts to read them")
     }
 
     /// Returns an unpositioned cursor. Any number of cursors may be in use at a time.

@@ -6,6 +6,9 @@ import SystemSupport
 /// architecture Swift runs on (asm-generic/fcntl.h).
 private let openWithoutAccessTime: Int32 = 0o1000000
 
+/// Linux's `SEEK_DATA`, which Swift's Glibc module does not export either.
+private let seekToData: Int32 = 3
+
 /// Opens a file for reading without updating its access time. Another owner's file refuses that with EPERM,
 /// and is then opened normally. `O_NONBLOCK` keeps an unexpected FIFO from blocking. Returns -1 with `errno`
 /// set on failure.
@@ -84,6 +87,10 @@ final class ReadOnlyFile: Sendable {
 
     /// The file's size in bytes now.
     func currentSize() throws -> Int { try currentStatus().size }
+
+    /// Returns once a write that another process has begun is complete. On ext4, a read can see a part of a write, but
+    /// this kind of seek takes the lock that the write holds. On XFS, every read takes that lock.
+    func waitForWrite() { lseek(descriptor, 0, seekToData) }
 
     /// Whether the file is still linked in some directory, that is, not deleted.
     func hasName() throws -> Bool { try currentStatus().linkCount > 0 }

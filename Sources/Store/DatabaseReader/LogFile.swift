@@ -7,7 +7,7 @@
 /// padding.
 ///
 /// A record that is truncated by the end of the file is still being written, or its writer crashed. It ends
-/// the log, as in LevelDB. So do zeros that run to the end of the file, which preallocation and crashes
+/// the log, as in LevelDB. So do zeros that run to the end of the file, which padding and crashes
 /// leave, even if they start at a sector boundary within the last record. Any other invalid record is
 /// corruption, even where LevelDB by default drops it and continues.
 ///
@@ -38,6 +38,8 @@ final class LogFile {
     private(set) var cutOff: Int?
     /// Whether the last record is cut short by zeros rather than by the end of the file.
     private(set) var isZeroFilled = false
+    /// Whether a record's checksum has proved that only its length or its type is corrupt.
+    private(set) var hasCorruptHeader = false
     /// Whether this log may have been written over an old one.
     private(set) var isRecycled = false
     /// Whether the log has a record that a reader may skip.
@@ -83,7 +85,8 @@ final class LogFile {
                 (0..<6).contains(where: { block[offset + $0] != 0 })
             {
                 let sector = (position + LogPiece.headerSize - 1) / Self.sectorSize * Self.sectorSize
-                return try endTorn(at: position, zerosFrom: sector, otherwise: "record of type 0")
+                try requireZeros(from: sector, in: position, otherwise: "record of type 0")
+                return endTorn(at: position)
             }
             if piece.isZero {
                 guard isRecycled else {
@@ -103,7 +106,9 @@ final class LogFile {
                         throw corruption(position, reason)
                     }
                     let zeros = Self.lastLostSector(before: position + piece.size)
-                    return try endTorn(at: position, zerosFrom: zeros, otherwise: reason)
+                    try requireZeros(from: zeros, in: position, otherwise: reason)
+                    try requireTorn(at: position)
+                    return endTorn(at: position)
                 }
                 return try endRecycled(at: position, because: reason)
             }
@@ -133,9 +138,7 @@ final class LogFile {
     ) throws {
         guard piece.kind != nil else { throw corruption(position, "record of unknown type \(piece.type)") }
         guard available > LogPiece.headerSize else { return }
-        guard try pieces.repaired(at: start, available: available, isOfLog: number != nil) == nil else {
-            throw corruption(position, "record whose length or type is corrupt")
-        }
+        try requireIntactHeader(start, available: available, at: position)
         if number != nil, unpacker == nil {
             let space = Self.blockSize - position % Self.blockSize
             switch try pieces.overrun(of: piece, available: available, space: space) {
@@ -158,23 +161,51 @@ final class LogFile {
         }
     }
 
+    private func requireIntactHeader(_ start: UnsafePointer<UInt8>, available: Int, at position: Int) throws {
+        guard try pieces.repaired(at: start, available: available, isOfLog: number != nil) == nil else {
+            hasCorruptHeader = true
+            throw corruption(position, "record whose length or type is corrupt")
+        }
+    }
+
     /// The offset from which a piece that ends at `end` must be zero to count as torn. Many values end with a few
     /// zeros, so a short run of them counts only from the start of a page, where the kernel splits its writes.
     private static func lastLostSector(before end: Int) -> Int {
         max((end - 1) / pageSize * pageSize, (end - 64) / sectorSize * sectorSize)
     }
 
-    /// Ends a write-ahead log at a piece that was written only in part: the disk has the file's new size, but zeros
-    /// from a sector within the piece to the end of the file. Returns false.
-    private func endTorn(at start: Int, zerosFrom sector: Int, otherwise reason: String) throws -> Bool {
-        guard number != nil, sector > start else { throw corruption(start, reason) }
-        for position in stride(from: sector, to: limit, by: Self.blockSize) {
-            let count = min(Self.blockSize, limit - position)
-            let bytes = UnsafeBufferPointer(start: try window.bytes(at: position, count: count), count: count)
-            guard bytes.allSatisfy({ $0 == 0 }) else { throw corruption(start, reason) }
+    /// Verifies that a write-ahead log has only zeros from a sector within the piece at `position` to its end.
+    private func requireZeros(from sector: Int, in position: Int, otherwise reason: String) throws {
+        guard number != nil, sector > position else { throw corruption(position, reason) }
+        for offset in stride(from: sector, to: limit, by: Self.blockSize) {
+            guard try bytes(from: offset, to: offset + Self.blockSize).allSatisfy({ $0 == 0 }) else {
+                throw corruption(position, reason)
+            }
         }
-        (cutOff, isZeroFilled) = (recordStart ?? start, true)
+    }
+
+    /// Verifies that a piece ends in zeros because its write was interrupted. A corrupt length can also reach into the padding.
+    private func requireTorn(at position: Int) throws {
+        let rest = try bytes(from: position, to: (position / Self.blockSize + 1) * Self.blockSize)
+        guard let start = rest.baseAddress, let lastWritten = rest.lastIndex(where: { $0 != 0 }) else {
+            return
+        }
+        try requireIntactHeader(start, available: rest.count, at: position)
+        let piece = LogPiece(start, isOfLog: true)
+        try requireLast(start, piece, available: lastWritten + 1, at: position)
+    }
+
+    /// Ends a write-ahead log at a piece that was written only in part, over zeros. Returns false.
+    private func endTorn(at position: Int) -> Bool {
+        cutOff = recordStart ?? position
+        isZeroFilled = true
         return false
+    }
+
+    /// The bytes up to `end` or the limit. Earlier results of the window become invalid.
+    private func bytes(from start: Int, to end: Int) throws -> UnsafeBufferPointer<UInt8> {
+        let count = min(end, limit) - start
+        return UnsafeBufferPointer(start: try window.bytes(at: start, count: count), count: count)
     }
 
     private func requireZeros(_ start: UnsafePointer<UInt8>, count: Int, at position: Int) throws {

@@ -25,7 +25,9 @@ package struct LogHole {
                 try log.forEachRecord { try replay.apply($0, at: $1) }
                 return nil
             } catch let error as DatabaseReaderError where error.kind == .corruption {
-                guard let offset = error.offset, try hasZeroSector(file, from: offset, size: size) else {
+                guard !log.hasCorruptHeader, let offset = error.offset,
+                    try hasZeroSector(file, from: offset, size: size)
+                else {
                     return nil
                 }
                 return LogHole(
@@ -35,12 +37,18 @@ package struct LogHole {
         return nil
     }
 
-    /// Whether the bytes from `offset` to the end of its block include a sector of zeros, or begin with the end of one.
+    /// Whether the piece at `offset` overlaps a sector of zeros, or begins with the end of one. Zeros after the piece
+    /// explain nothing, because they may be the log's padding.
     private static func hasZeroSector(_ file: ReadOnlyFile, from offset: Int, size: Int) throws -> Bool {
-        let end = min(offset - offset % LogFile.blockSize + LogFile.blockSize, size)
-        guard offset < end else { return false }
-        var bytes = [UInt8](repeating: 0, count: end - offset)
-        try file.read(into: &bytes, count: end - offset, at: offset)
+        let blockEnd = min(offset - offset % LogFile.blockSize + LogFile.blockSize, size)
+        guard offset + LogPiece.headerSize <= blockEnd else { return false }
+        var bytes = [UInt8](repeating: 0, count: blockEnd - offset)
+        try file.read(into: &bytes, count: bytes.count, at: offset)
+        let pieceEnd = offset + LogPiece(bytes, isOfLog: true).size
+        // A lost sector can only shorten the length in a header.
+        guard (pieceEnd - 1) / LogFile.blockSize == offset / LogFile.blockSize else { return false }
+        let sectorEnd = (pieceEnd + sectorSize - 1) / sectorSize * sectorSize
+        bytes.removeLast(max(blockEnd - sectorEnd, 0))
         return stride(from: sectorSize - offset % sectorSize, through: bytes.count, by: sectorSize).contains {
             bytes[max($0 - sectorSize, 0)..<$0].allSatisfy { $0 == 0 }
         }

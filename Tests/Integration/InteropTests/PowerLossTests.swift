@@ -11,26 +11,29 @@ import Testing
     .enabled(if: LoopDisk.isPossible, "loop devices need root"), .serialized)
 struct PowerLossTests {
     private static let names = ["a", "b", "c"]
-    private static let rounds = Tier.count(4, long: 500)
+    private static let rounds = Tier.count(3, long: 250)
+    private static let fileSystems = [LoopDisk.Kind.ext4, .xfs].filter(LoopDisk.supports)
 
-    @Test(arguments: ["leveldb", "rocksdb"])
-    func `a power loss costs no acknowledged write, and no global id is issued twice`(engine: String)
-        async throws
-    {
+    @Test(arguments: ["leveldb", "rocksdb"], fileSystems)
+    func `a power loss costs no acknowledged write, and no global id is issued twice`(
+        engine: String, fileSystem: LoopDisk.Kind
+    ) async throws {
         let fsid = UUID().uuidString.lowercased()
         let cluster = try OwnCluster(
             Self.names, engine: engine, options: OwnCluster.busyStoreOptions, fsid: fsid)
         let ledger = try KeyLedger(of: cluster, fsid: fsid)
         for name in Self.names { cluster.stop(name) }
-        let disks = try Dictionary(
-            uniqueKeysWithValues: Self.names.map { ($0, try LoopDisk(replacing: cluster.dataDirectory($0))) })
+        var disks: [String: LoopDisk] = [:]
+        for name in Self.names {
+            disks[name] = try LoopDisk(replacing: cluster.dataDirectory(name), with: fileSystem)
+        }
         defer { for name in Self.names { cluster.kill(name) } }
         for name in Self.names { try cluster.start(name) }
         var random = SeededRandom(seed: 1)
         var writes = 0
         for round in 1...Self.rounds {
             try cluster.waitForQuorum()
-            let victims = Array(Self.names.shuffled(using: &random).prefix(min(round % 4 + 1, 3)))
+            let victims = Array(Self.names.shuffled(using: &random).prefix(min((round - 1) % 4 + 1, 3)))
             writes += try await underLoad(ledger, round: round, for: Int.random(in: 20...250, using: &random))
             {
                 try cutPower(of: victims, cluster, disks)
@@ -52,21 +55,55 @@ struct PowerLossTests {
             #expect(try Self.names.flatMap(cluster.corruptStores) == [], "round \(round)")
         }
         print(
-            "\(engine): \(Self.rounds) rounds, \(writes) acknowledged writes, \(ledger.clientCount) global ids"
+            "\(engine) on \(fileSystem): \(Self.rounds) rounds, \(writes) acknowledged writes, \(ledger.clientCount) global ids"
         )
+    }
+
+    /// Nothing of swift-ceph-mon touches the store between the power loss and the start of `ceph-mon`.
+    @Test(arguments: ["leveldb", "rocksdb"], fileSystems)
+    func `ceph-mon finds every acknowledged write after a power loss`(
+        engine: String, fileSystem: LoopDisk.Kind
+    )
+        async throws
+    {
+        // Only the host's Ceph 16.2 has LevelDB.
+        let roots: [CephRoot?] = [nil] + (engine == "rocksdb" && Tier.current == .all ? CephRoot.all : [])
+        for root in roots {
+            let fsid = UUID().uuidString.lowercased()
+            let cluster = try OwnCluster(
+                root: root, engine: engine, options: OwnCluster.busyStoreOptions, fsid: fsid)
+            let ledger = try KeyLedger(of: cluster, fsid: fsid)
+            cluster.stop("a")
+            let disk = try LoopDisk(replacing: cluster.dataDirectory(), with: fileSystem)
+            defer { cluster.kill("a") }
+            var random = SeededRandom(seed: 2)
+            for round in 1...Tier.count(1, long: 7) {
+                cluster.originals = []
+                try cluster.start("a")
+                let time = Int.random(in: 20...250, using: &random)
+                _ = try await underLoad(ledger, of: ["a"], round: round, for: time) {
+                    try cutPower(of: ["a"], cluster, ["a": disk])
+                }
+                cluster.originals = ["a"]
+                try cluster.start("a")
+                try await ledger.verify(via: "a", of: cluster, "\(root?.release ?? "host"), round \(round)")
+                cluster.stop("a")
+            }
+        }
     }
 
     /// Runs `event` while a client writes through each monitor, some milliseconds after the first acknowledgement.
     /// - Returns: the number of acknowledged writes.
     private func underLoad(
-        _ ledger: KeyLedger, round: Int, for milliseconds: Int, _ event: () throws -> Void
+        _ ledger: KeyLedger, of names: [String] = names, round: Int, for milliseconds: Int,
+        _ event: () throws -> Void
     ) async throws -> Int {
         // A write that was not acknowledged must be settled before its key is used again.
         let prefix = "power/\(round % 3)"
         try await eventually("round \(round): the quorum accepts a write", every: 0.05) {
             await ledger.write(["\(prefix)/first"], via: "a") > 0
         }
-        let writers = Self.names.map { name in
+        let writers = names.map { name in
             Task { await ledger.write((0..<5000).map { "\(prefix)/\(name)\($0 % 8)" }, via: name) }
         }
         try await Task.sleep(for: .milliseconds(milliseconds))

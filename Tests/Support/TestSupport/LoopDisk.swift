@@ -17,19 +17,21 @@ package final class LoopDisk {
         return withExtendedLifetime(scratch) { (try? LoopDisk(kind, at: "\(scratch.path)/disk")) != nil }
     }
 
-    /// Moves the contents of a directory to a new ext4 file system, which is mounted in its place.
-    package init(replacing directory: String) throws {
-        (self.directory, image, kind) = (directory, "\(directory).image", .ext4)
-        try Self.run("truncate", "--size=512M", image)
-        try Self.run("mkfs.ext4", "-q", "-d", directory, image)
-        try mount()
+    /// Mounts a new file system in place of a directory, with a copy of its contents.
+    package convenience init(replacing directory: String, with kind: Kind = .ext4) throws {
+        let original = "\(directory).original"
+        try Self.run("mv", directory, original)
+        try self.init(kind, at: directory, size: "512M")
+        try Self.run("cp", "--archive", "\(original)/.", directory)
+        try Self.run("rm", "--recursive", original)
+        try Self.run("sync", "--file-system", directory)
     }
 
-    /// Mounts an empty file system of the smallest size that XFS allows.
-    package init(_ kind: Kind, at directory: String) throws {
+    /// Mounts an empty file system. The default size is the smallest that XFS allows.
+    package init(_ kind: Kind, at directory: String, size: String = "320M") throws {
         (self.directory, image, self.kind) = (directory, "\(directory).image", kind)
         try Self.run("mkdir", "-p", directory)
-        try Self.run("truncate", "--size=320M", image)
+        try Self.run("truncate", "--size=\(size)", image)
         try Self.run("mkfs.\(kind)", "-q", image)
         try mount()
     }
@@ -58,7 +60,7 @@ package final class LoopDisk {
 
     /// Stops all writing at once, without a flush of data or journal. Everything that was not synced is lost.
     package func cutPower() throws {
-        let shutdown: UInt = 0x8004_587D  // EXT4_IOC_SHUTDOWN
+        let shutdown: UInt = 0x8004_587D  // EXT4_IOC_SHUTDOWN, which is also XFS_IOC_GOINGDOWN
         var withoutFlush: UInt32 = 2
         let descriptor = open(directory, O_RDONLY | O_CLOEXEC)
         defer { close(descriptor) }

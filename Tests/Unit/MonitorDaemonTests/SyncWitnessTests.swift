@@ -78,11 +78,10 @@ import Testing
         let witness = try #require(SyncWitness(in: directory.path, database: database, sequence: 4))
         var batch = WriteBatch()
         batch.put(StoreKey("test", "more"), ByteBuffer(repeating: 1, count: 100))
-        try first?.write(batch, sync: true)
-        witness.wrote(1, synced: true)
+        witness.wrote(1, to: try first?.writeNotingLog(batch, sync: true), synced: true)
         first = nil
-        try StoreEngine.leveldb.open(database).write(batch, sync: true)
-        witness.wrote(1, synced: true)
+        let log = try StoreEngine.leveldb.open(database).writeNotingLog(batch, sync: true)
+        witness.wrote(1, to: log, synced: true)
         #expect(try verify() == 6)
         #expect(truncate(try file { $0.hasSuffix(".log") }, 0) == 0)
         #expect(throws: StoreError.self) { try verify() }

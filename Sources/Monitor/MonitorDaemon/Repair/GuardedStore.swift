@@ -85,13 +85,14 @@ final class GuardedStore: DatabaseStore, Sendable {
 
     /// Only one thread writes at a time, so the witness counts operations in the database's order.
     func write(_ batch: borrowing WriteBatch, sync: Bool) throws {
+        let log: UInt64?
         do {
-            try database.write(batch, sync: sync)
+            log = try database.writeNotingLog(batch, sync: sync)
         } catch {
             throw noted(error, isRead: false)
         }
         let count = batch.operations.count
-        state.withLockedValue { $0.value.witness }?.wrote(count, synced: sync)
+        state.withLockedValue { $0.value.witness }?.wrote(count, to: log, synced: sync)
     }
 
     func compact(from: [UInt8]?, to: [UInt8]?) throws {

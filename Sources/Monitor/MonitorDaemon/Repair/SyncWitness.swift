@@ -10,7 +10,7 @@ final class SyncWitness {
     private let database: String
     private var generation: StoreGeneration
     private var sequence: UInt64
-    private var log: CurrentLog
+    private var logOfLastWrite: UInt64?
     private var logOfLastChange: UInt64 = 0
 
     /// - Parameter sequence: the last sequence number of the database, which has just been opened.
@@ -19,8 +19,9 @@ final class SyncWitness {
         guard let file = try? OpenFile(overwriting: "\(dataDirectory)/\(SyncedWrites.fileName)", mode: 0o600)
         else { return nil }
         self.file = file
-        (self.database, self.generation, self.sequence) = (database, generation, sequence)
-        log = CurrentLog(of: database)
+        self.database = database
+        self.generation = generation
+        self.sequence = sequence
         record()
         // Without this file, a start after a power loss could not tell an unsynced write from corruption.
         try? self.file.sync()
@@ -28,20 +29,21 @@ final class SyncWitness {
     }
 
     /// Both engines give each operation one sequence number.
-    func wrote(_ operations: Int, synced: Bool) {
-        let previousLog = log.number
-        log.update()
-        if log.number != previousLog { followReopening() }
+    /// - Parameter log: the log that has received the write. If it is unknown, an older log stays on record, which raises no false alarm.
+    func wrote(_ operations: Int, to log: UInt64?, synced: Bool) {
+        if log != logOfLastWrite { followReopening() }
+        logOfLastWrite = log
         sequence &+= UInt64(operations)
         // An empty write can be all that a new log holds, and it has no sequence number to look for.
-        if operations > 0 { logOfLastChange = log.number }
+        if let log, operations > 0 { logOfLastChange = log }
         if synced { record() }
     }
 
     /// LevelDB is opened again after a failed compaction, which voids the note. That has synced all earlier writes.
     private func followReopening() {
         guard let current = StoreGeneration(ofDatabase: database), current != generation else { return }
-        (generation, logOfLastChange) = (current, 0)
+        generation = current
+        logOfLastChange = 0
         record()
         try? file.sync()
     }

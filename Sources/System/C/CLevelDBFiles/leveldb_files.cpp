@@ -1,6 +1,7 @@
 // LevelDB's C interface cannot replace file access, so this part is C++.
 #include "CLevelDBFiles.h"
 
+#include <CWriteAheadLog.h>
 #include <fcntl.h>
 #include <leveldb/env.h>
 #include <leveldb/options.h>
@@ -56,14 +57,16 @@ private:
 /// A write-ahead log. LevelDB destroys the old log before it appends to the new one.
 class Log final : public leveldb::WritableFile {
 public:
-    Log(leveldb::WritableFile *file, ClosingFailure &failure) : file(file), failure(failure) {}
+    Log(const std::string &path, leveldb::WritableFile *file, ClosingFailure &failure)
+        : file(file), end(path), failure(failure) {}
 
-    ~Log() override { failure.record(syncRest()); }
+    ~Log() override { failure.record(finish()); }
 
     Status Append(const Slice &data) override {
         Status status = failure.status();
         if (!status.ok()) return status;
         hasUnsyncedData = true;
+        end.willAppend(data.size());
         return file->Append(data);
     }
 
@@ -71,19 +74,25 @@ public:
 
     Status Sync() override {
         hasUnsyncedData = false;
+        end.willSync();
         return file->Sync();
     }
 
     Status Close() override {
-        Status status = syncRest();
+        Status status = finish();
         failure.record(status);
         return status.ok() ? file->Close() : status;
     }
 
 private:
-    Status syncRest() { return hasUnsyncedData ? Sync() : Status::OK(); }
+    Status finish() {
+        Status status = std::exchange(hasUnsyncedData, false) ? file->Sync() : Status::OK();
+        end.trim();
+        return status;
+    }
 
     std::unique_ptr<leveldb::WritableFile> file;
+    LogEnd end;
     ClosingFailure &failure;
     bool hasUnsyncedData = false;
 };
@@ -191,8 +200,8 @@ struct leveldb_files final : leveldb::EnvWrapper {
         *result = nullptr;
         if (isRetired) return Status::IOError(path, "this instance of the database no longer writes");
         Status status = target()->NewWritableFile(path, result);
-        if (!status.ok() || !hasSuffix(path, ".log")) return status;
-        auto log = std::make_unique<Log>(*result, failure);
+        if (!status.ok() || !LogEnd::isLog(path)) return status;
+        auto log = std::make_unique<Log>(path, *result, failure);
         status = syncDirectory(directory);
         *result = status.ok() ? log.release() : nullptr;
         return status;

@@ -1,6 +1,8 @@
 // RocksDB's C interface has neither file systems nor event listeners, so this part is C++.
 #include "CRocksDBFiles.h"
 
+#include <CWriteAheadLog.h>
+
 // RocksDB 8 has moved the class Cache from cache.h to advanced_cache.h.
 #if __has_include(<rocksdb/advanced_cache.h>)
 #include <rocksdb/advanced_cache.h>
@@ -73,6 +75,30 @@ public:
 private:
     Guard &guard;
     uint64_t granted = 0;
+};
+
+/// A write-ahead log. RocksDB itself truncates it to its records when it closes it.
+class Log final : public FSWritableFileOwnerWrapper {
+public:
+    Log(const std::string &path, std::unique_ptr<FSWritableFile> file) : FSWritableFileOwnerWrapper(std::move(file)), end(path) {}
+
+    IOStatus Append(const Slice &data, const IOOptions &options, IODebugContext *debug) override {
+        end.willAppend(data.size());
+        return target()->Append(data, options, debug);
+    }
+
+    IOStatus Append(
+        const Slice &data, const IOOptions &options, const DataVerificationInfo &, IODebugContext *debug) override {
+        return Append(data, options, debug);
+    }
+
+    IOStatus Sync(const IOOptions &options, IODebugContext *debug) override {
+        end.willSync();
+        return target()->Sync(options, debug);
+    }
+
+private:
+    LogEnd end;
 };
 
 /// RocksDB's info log, which drops lines on a full disk. Debian's RocksDB aborts at the next line after a failed one.
@@ -205,6 +231,16 @@ public:
         if (!status.ok()) return status;
         if (purpose == Purpose::compaction) *result = std::make_unique<Output>(std::move(*result), guard);
         if (purpose == Purpose::infoLog) *result = std::make_unique<InfoLog>(std::move(*result));
+        if (LogEnd::isLog(path)) *result = std::make_unique<Log>(path, std::move(*result));
+        return status;
+    }
+
+    // With `recycle_log_file_num`, a new log replaces the contents of an old one.
+    IOStatus ReuseWritableFile(
+        const std::string &path, const std::string &oldPath, const FileOptions &options,
+        std::unique_ptr<FSWritableFile> *result, IODebugContext *debug) override {
+        IOStatus status = target()->ReuseWritableFile(path, oldPath, options, result, debug);
+        if (status.ok()) *result = std::make_unique<Log>(path, std::move(*result));
         return status;
     }
 
