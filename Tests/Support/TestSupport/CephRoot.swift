@@ -27,7 +27,7 @@ package struct CephRoot: Sendable {
         let script = """
             root=$0 shared=$1; shift
             for directory in /proc /dev "$shared"; do
-                mkdir -p "$root$directory" && mount --bind "$directory" "$root$directory" || exit 1
+                mkdir -p "$root$directory" && mount --rbind "$directory" "$root$directory" || exit 1
             done
             exec chroot "$root" "$@"
             """

@@ -30,7 +30,7 @@ extension StoreCondition {
         keyringFault = errors.first { $0.location == "keyring" }.map {
             QuorumFinding(.cannotStart, "check: \($0.summary)", advice: $0.fixText(path: path))
         }
-        let others = report.faults.filter { $0.severity != .error && $0 != report.pendingSync }
+        let others = report.faults.filter { $0.severity != .error || $0 == report.pendingSync }
         warnings = others.prefix(3).map { "check: \($0.summary)" }
     }
 }
