@@ -106,8 +106,6 @@ package final class Recovery {
         // A data directory outside the standard locations has not been found.
         if target.hasStore { found.add(HostSearch(given: target.path)) }
         try requireStoppedMonitor()
-        // The stores of other hosts have not been read yet, and may have another history.
-        if hosts.isEmpty { offerShortPath() }
         if !settings.allowsRunningOSDs { try found.requireStoppedOSDs(deployment) }
         try search(hosts: hosts)
     }
@@ -141,26 +139,6 @@ package final class Recovery {
                 "cannot recover \(target.path): in use by \(holder). If `ceph -s` works, no recovery is needed; "
                     + "otherwise stop the monitor first")
         }
-    }
-
-    /// One intact store of a cluster with several monitors needs only a new monmap. Among several histories, that advice
-    /// would choose one.
-    private func offerShortPath() {
-        // The plan reports a store that cannot be read.
-        guard let source = try? opener.source(at: target.path), source.report?.isClean == true,
-            let store = try? SnapshotStore(path: MonitorDirectory(path: target.path).database),
-            let map = StoreProfile(store).monMap, map.count > 1,
-            let name = Deployment.member(ofDirectory: target.path, in: map)
-        else { return }
-        let sources = found.stores.compactMap {
-            try? opener.source(at: $0, named: remote.displayName(of: $0))
-        }
-        guard RecoverySide.isShared(by: sources) else { return }
-        if case .old = StoreAge(of: store, root: settings.root, report: { context.report($0) }) { return }
-        context.report(
-            "the store of mon.\(name) is intact. If that monitor was in the last quorum, no recovery is needed, and the OSDs can keep running: "
-                + "run `monstore-tool \(Escape.shellWord(target.path)) monmap --only \(Escape.shellWord(name))`, and start the monitor"
-        )
     }
 
     /// Reads all sources that were collected so far, and plans the new store.

@@ -108,17 +108,7 @@ import Testing
         #expect(try lastCommitted(in: store) == 59)
     }
 
-    @Test mutating func `An intact store of one of several monitors is offered the short path`() throws {
-        try addStore("ceph/mon/ceph-a")
-        settings.members = ["a,b=10.0.0.2"]
-        let first = try makeRecovery()
-        _ = try first.apply(first.makePlan())
-        var messages: [String] = []
-        try Recovery(settings, context: RecoveryContext { messages.append($0) }).collect(from: [], hosts: [])
-        #expect(messages.joined().contains("monmap --only a"))
-    }
-
-    @Test mutating func `The short path is not offered beside a store of another history`() throws {
+    @Test mutating func `No store is recommended beside a store of another history`() throws {
         settings.dataDirectory = try addStore("ceph/mon/ceph-a")
         settings.members = ["a,b=10.0.0.2"]
         let first = try makeRecovery()

@@ -77,7 +77,7 @@ extension FaultRules {
         guard stored.key.secret == offered.key.secret else {
             return QuorumFinding(
                 .loginFailed, "\(fact), and the store of mon.\(keeper.name) has a different key",
-                advice: "put the output of this command into the keyring: \(asMonitor(keeper)) auth get "
+                advice: "replace it with the key that this command prints: \(asMonitor(keeper)) auth get "
                     + Escape.shellWord("\(name)"))
         }
         if stored.cap(for: "mon")?.isEmpty ?? true {

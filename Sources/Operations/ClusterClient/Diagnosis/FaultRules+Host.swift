@@ -38,7 +38,9 @@ extension FaultRules {
         }
         // The start check meets the same faults, but gives them no code of their own.
         var found = [faults, local.obstacles].first { !$0.isEmpty } ?? [stop(of: local)].compactMap(\.self)
-        if !found.isEmpty { found[0].details += local.condition?.warnings ?? [] }
+        if let first = found.first {
+            found[0].details += (local.condition?.warnings ?? []).filter { $0 != first.evidence }
+        }
         return found
     }
 

@@ -5,20 +5,17 @@ import SystemSupport
 /// The status of a running OSD on this host, read from its admin socket.
 struct RunningOSD: Decodable {
     let cluster: String
-    let state: String
     /// The epoch of the OSD's newest map.
     let newestMap: UInt64
 
     private enum CodingKeys: String, CodingKey {
         case cluster = "cluster_fsid"
-        case state
         case newestMap = "newest_map"
     }
 
     init(from decoder: any Decoder) throws {
         let fields = try decoder.container(keyedBy: CodingKeys.self)
         cluster = try fields.decode(String.self, forKey: .cluster)
-        state = try fields.decode(String.self, forKey: .state)
         // Ceph 20.2 and later send the epoch as a string.
         newestMap =
             try (try? fields.decode(UInt64.self, forKey: .newestMap))

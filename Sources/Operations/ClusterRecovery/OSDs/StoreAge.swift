@@ -8,9 +8,7 @@ import StoreAnalysis
 package enum StoreAge {
     /// An OSD has a newer osdmap, or one of another history. The value describes the evidence.
     case old(String)
-    /// An active OSD has no newer osdmap.
-    case newest
-    /// The OSDs on this host give no evidence either way.
+    /// The OSDs on this host give no such evidence. That proves nothing: a running OSD reports only its epoch, not its history.
     case unknown
 
     /// Compares a store with the OSDs on this host.
@@ -23,8 +21,6 @@ package enum StoreAge {
         }
         let scratch = ScratchDirectory.temporary()
         defer { withExtendedLifetime(scratch) {} }
-        var hasActive = false
-        var hasUnread = false
         for osd in HostSearch(root: root).osds where osd.cluster == "\(map.fsid)" {
             do {
                 let seen = try OSDState(of: osd, scratch)
@@ -39,13 +35,10 @@ package enum StoreAge {
                     )
                     return
                 }
-                hasActive = hasActive || seen.isActive
             } catch {
                 report("osd.\(osd.number) was not checked for newer osdmaps: \(error)")
-                hasUnread = true
             }
         }
-        if hasActive, !hasUnread { self = .newest }
     }
 }
 
@@ -55,7 +48,6 @@ private struct OSDState {
     var epoch: UInt64?
     /// That map, which only a stopped OSD gives.
     var map: OSDMap?
-    var isActive = false
 
     init(of osd: OSDDirectory, _ scratch: ScratchDirectory) throws {
         guard osd.isRunning else {
@@ -68,7 +60,5 @@ private struct OSDState {
             throw RecoveryError(.inUse, "it is running, but its admin socket does not reply")
         }
         epoch = running.newestMap
-        // An OSD that is still booting proves nothing, because it may have been down as long as this monitor.
-        isActive = running.state == "active"
     }
 }

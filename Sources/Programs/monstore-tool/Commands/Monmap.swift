@@ -21,8 +21,8 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
             monitors remain, make the same change in each of their stores.
 
             If the cluster kept running after this store was last written, OSDs will delete the pools \
-            created since. If an OSD on this host has a newer osdmap or one of another history, the \
-            command requires confirmation or --yes. If the local OSDs give no evidence either way, it asks only on a terminal.
+            created since. If an OSD on this host has a newer osdmap, or is stopped and has one of another \
+            history, the command requires confirmation or --yes. Otherwise it asks only on a terminal.
 
             An edit checks the store first. Errors and recorded gaps require confirmation or --yes, and a \
             store with a pending sync is refused.
@@ -78,7 +78,7 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
         // The removed monitors may have committed versions that this store lacks.
         let former = try lastMembers(stored.map, directory)
         let isAlone = former.ranks.filter(new.contains).count < former.majority
-        let age = try isAlone ? reportAge(directory) : .newest
+        let age = try isAlone ? reportAge(directory) : nil
         try describe(stored.map, new)
         guard !dryRun else { return Terminal.print("nothing changed (--dry-run)") }
         guard
@@ -89,7 +89,7 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
                 "nothing changed: \(store.path) may lack data; use another monitor's store or `monstore-tool recover`, "
                     + "or pass --yes to accept the findings")
         }
-        try age.requireConfirmation(unless: yes, asksIfUnknown: true)
+        try age?.requireConfirmation(unless: yes, asksIfUnknown: true)
         let kept = try write(new, over: stored, directory)
         Terminal.print("monmap updated; old database kept at \(kept)")
         Terminal.print("to undo: monstore-tool \(Escape.shellWord(store.path)) monmap --undo")
@@ -136,7 +136,6 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
         let age = StoreAge(of: snapshot) { Terminal.note($0) }
         let meaning =
             switch age {
-            case .newest: "No active OSD on this host has a newer osdmap"
             case .old(let evidence):
                 "The store is OUTDATED: \(evidence). OSDs will DELETE the pools created since"
             case .unknown:

@@ -10,7 +10,6 @@ extension StoreAge {
     func requireConfirmation(unless yes: Bool, asksIfUnknown: Bool) throws {
         let prompt: String
         switch self {
-        case .newest: return
         case .unknown:
             guard asksIfUnknown else { return }
             prompt = "Is this the newest store of the cluster?"

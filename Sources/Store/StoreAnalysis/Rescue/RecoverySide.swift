@@ -67,14 +67,6 @@ package struct RecoverySide {
         }
     }
 
-    /// Whether stores, which may be those with collected maps, are all of one cluster and one history.
-    package static func isShared(by stores: [StoreSource]) -> Bool {
-        var inputs = Rescue.Inputs()
-        inputs.old = stores.filter { !$0.isCollected }
-        inputs.maps = stores.filter(\.isCollected)
-        return all(of: inputs).count < 2
-    }
-
     private static func members(of inputs: Rescue.Inputs) -> [Member] {
         let stores = StoreRanking(inputs.old).entries.map {
             Member(
