@@ -22,8 +22,6 @@ struct Recover: ParsableCommand {
 
             If the sources belong to several clusters or histories, it stops, and prints the command for each side.
 
-            If the monitor that stopped last has an intact store, 'monstore-tool PATH monmap --only NAME' is enough.
-
             For an encrypted archive, pass --archive-key FILE.
             """)
 

@@ -105,14 +105,14 @@ extension Rescue {
                     + (diverged.returned.isEmpty
                         ? "" : "; restored pools: \(diverged.returned.joined(separator: ", "))"))
         ]
-        if !diverged.clashing.isEmpty {
-            losses.append(
-                RescueLoss(
-                    what: "the pools \(diverged.clashing.joined(separator: ", "))",
-                    meaning:
-                        "two pools had the same id, one in each history, and the new map can have only one. The other's objects stay on its OSDs, "
-                        + "where no pool may list them: export them with ceph-objectstore-tool before you start those OSDs"
-                ))
+        losses += diverged.clashes.map { clash in
+            RescueLoss(
+                what: "pool \(clash.dropped) of the other history, and perhaps objects of pool \(clash.kept)",
+                meaning:
+                    "two pools had the same id, \(clash.id), so OSDs would mix their PGs and DELETE objects of both. Before you "
+                    + "start an OSD that has run in the other history, save and remove each of its PGs \(clash.id).* with "
+                    + "`ceph-objectstore-tool --data-path OSD_DIRECTORY --op export-remove --pgid PG --file FILE`"
+            )
         }
         return losses
     }
