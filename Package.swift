@@ -436,8 +436,8 @@ let package = Package(
             name: "MonitorDaemonTests",
             dependencies: [
                 "CCompression", "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "Consensus",
-                "Messenger", "Monitor", "MonitorDaemon", "MonitorServices", "MonitorStore", "TestSupport",
-                "WebPort", nio, nioConcurrency, nioEmbedded, nioPosix,
+                "Messenger", "Monitor", "MonitorDaemon", "MonitorServices", "MonitorStore", "StoreAnalysis",
+                "TestSupport", "WebPort", nio, nioConcurrency, nioEmbedded, nioPosix,
             ], path: "Tests/Unit/MonitorDaemonTests"),
         .testTarget(
             name: "ClusterWatchTests",

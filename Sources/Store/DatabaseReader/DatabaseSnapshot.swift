@@ -26,6 +26,8 @@ public final class DatabaseSnapshot: Sendable {
     package let hasOnlyObsoleteLogs: Bool
     /// The logs whose last record a power loss has filled with zeros, with the offset of that record.
     package let zeroFilledTails: [String: Int]
+    /// The hole in a log's padding at which the logs end, if there is one.
+    package let hole: LogHole?
     /// Which library wrote the store last.
     public let engine: DatabaseEngine
     /// The live tables, by level: at least seven lists.
@@ -76,6 +78,7 @@ public final class DatabaseSnapshot: Sendable {
         memTable = logContents.table
         logs = logContents.files
         zeroFilledTails = logContents.zeroFilledTails
+        hole = logContents.hole
         logWithIgnorableRecord = logContents.logWithIgnorableRecord
         tables = store.tables
         levels = store.tables.map { $0.map(DatabaseTableInfo.init) }

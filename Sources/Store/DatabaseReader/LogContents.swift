@@ -14,6 +14,7 @@ struct LogContents {
         let cutOff: Int?
         let isZeroFilled: Bool
         let hasIgnorableRecord: Bool
+        let hole: LogHole?
     }
 
     let table = MemTable()
@@ -22,6 +23,8 @@ struct LogContents {
     private(set) var firstSequence: UInt64?
     /// The logs whose last record ends in zeros, with the offset of that record.
     private(set) var zeroFilledTails: [String: Int] = [:]
+    /// The hole at which the logs end, if there is one.
+    private(set) var hole: LogHole?
     /// The name of a log with a record that a reader may skip.
     private(set) var logWithIgnorableRecord: String?
 
@@ -45,6 +48,7 @@ struct LogContents {
             let part = try read(log, size: size)
             try Self.requireNoGap(part, following)
             if part.isZeroFilled { zeroFilledTails[log.name] = part.cutOff }
+            if following == nil { hole = hole ?? part.hole }
             if part.hasIgnorableRecord { logWithIgnorableRecord = log.name }
             if part.firstSequence != nil { following = part }
             files.insert(DatabaseFileInfo(name: log.name, size: UInt64(size)), at: 0)
@@ -65,11 +69,18 @@ struct LogContents {
     private func read(_ log: StoreFiles.Log, size: Int) throws -> Part {
         var replay = WriteBatchReplay(table: table, file: log.file.displayName)
         let file = LogFile(log.file, number: log.number, limit: size)
-        try file.forEachRecord { try replay.apply($0, at: $1) }
+        var hole: LogHole?
+        do {
+            try file.forEachRecord { try replay.apply($0, at: $1) }
+        } catch let error as DatabaseReaderError {
+            hole = try LogHole(causing: error, in: file, named: log.name, after: replay.lastSequence)
+            guard hole?.isInPadding == true else { throw error }
+        }
         return Part(
             name: log.file.displayName, size: size, firstSequence: replay.firstSequence,
-            lastSequence: replay.lastSequence,
-            cutOff: file.cutOff, isZeroFilled: file.isZeroFilled, hasIgnorableRecord: file.hasIgnorableRecord)
+            lastSequence: replay.lastSequence, cutOff: hole?.intactSize ?? file.cutOff,
+            isZeroFilled: hole != nil || file.isZeroFilled, hasIgnorableRecord: file.hasIgnorableRecord,
+            hole: hole)
     }
 
     /// A record that a crash cut off was not acknowledged, and the next log continues with its sequence number.

@@ -18,11 +18,11 @@ final class LogFile {
     private static let sectorSize = 512
     private static let pageSize = 4096
 
-    private let file: ReadOnlyFile
+    let file: ReadOnlyFile
     /// The log's own number; nil for a MANIFEST.
-    private let number: UInt64?
+    let number: UInt64?
     /// The number of bytes to read. A live log is read up to the size that it had at one moment.
-    private let limit: Int
+    let limit: Int
     private let window = ReadWindow()
     private var pieces: RecordPieces
     /// The offset of the record whose pieces are being reassembled, if there is one.

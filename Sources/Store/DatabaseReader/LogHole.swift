@@ -1,6 +1,7 @@
 /// A run of zeros in a write-ahead log that data follows. A power loss leaves one if the pages of an unsynced write reach
-/// the disk out of order. A disk that has lost a synced sector leaves the same, so only the caller can know which it is.
-package struct LogHole {
+/// the disk out of order, and so does a copy that a write has overtaken. A disk that has lost a synced sector leaves the same,
+/// so only a record of the synced writes can show which it is.
+package struct LogHole: Sendable {
     private static let sectorSize = 512
 
     package let name: String
@@ -9,6 +10,9 @@ package struct LogHole {
     package let intactSize: Int
     /// The sequence number of the last change before the hole; nil if this log has none.
     package let lastSequence: UInt64?
+    /// Whether the hole is in the last block of a padded log, where records replace zeros. Such a hole ends the log, as a
+    /// torn record does, and both engines agree.
+    package let isInPadding: Bool
 
     /// Examines a database's newest log that is not empty.
     /// - Returns: nil if the log is intact, or is corrupt in another way.
@@ -25,16 +29,26 @@ package struct LogHole {
                 try log.forEachRecord { try replay.apply($0, at: $1) }
                 return nil
             } catch let error as DatabaseReaderError where error.kind == .corruption {
-                guard !log.hasCorruptHeader, let offset = error.offset,
-                    try hasZeroSector(file, from: offset, size: size)
-                else {
-                    return nil
-                }
-                return LogHole(
-                    name: name, number: number, intactSize: log.consumed, lastSequence: replay.lastSequence)
+                return try LogHole(causing: error, in: log, named: name, after: replay.lastSequence)
             }
         }
         return nil
+    }
+
+    /// - Parameter log: a log whose reading has ended with `error`.
+    /// - Returns: nil if the error has another cause.
+    init?(
+        causing error: DatabaseReaderError, in log: LogFile, named name: String, after lastSequence: UInt64?
+    ) throws {
+        guard error.kind == .corruption, !log.hasCorruptHeader, let number = log.number,
+            let offset = error.offset,
+            try Self.hasZeroSector(log.file, from: offset, size: log.limit)
+        else { return nil }
+        self.name = name
+        self.number = number
+        self.lastSequence = lastSequence
+        intactSize = log.consumed
+        isInPadding = log.limit.isMultiple(of: LogFile.blockSize) && offset >= log.limit - LogFile.blockSize
     }
 
     /// Whether the piece at `offset` overlaps a sector of zeros, or begins with the end of one. Zeros after the piece

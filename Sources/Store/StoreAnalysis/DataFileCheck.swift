@@ -134,6 +134,13 @@ extension StoreChecker {
                     + "to accept the loss instead, remove \(SyncedWrites.fileName)"
                 return Finding(.error, SyncedWrites.fileName, loss, fix: .advice(advice))
             }
+            if synced == nil, let hole = files.hole {
+                return Finding(
+                    .warning, Self.database,
+                    "\(hole.name) ends with an incomplete write at byte \(hole.intactSize), as after a power loss or in a copy of a "
+                        + "running monitor; if a bad sector is the cause instead, the last commits are lost",
+                    fix: .advice("start the monitor, or accept the doubt with `monstore-tool PATH repair`"))
+            }
             if files.hasOnlyObsoleteLogs {
                 return Finding(
                     .warning, Self.database,

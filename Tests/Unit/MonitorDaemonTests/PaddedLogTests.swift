@@ -2,6 +2,7 @@ import DatabaseReader
 import Foundation
 import MonitorStore
 import NIOCore
+import StoreAnalysis
 import Synchronization
 import SystemSupport
 import TestSupport
@@ -61,8 +62,24 @@ struct PaddedLogTests {
                 log[range] = written[range]
             }
             try store.replaceLog(with: log)
+            #expect(try store.checkFindings() == [], "sectors \(String(subset, radix: 2))")
             #expect(try store.sequenceAtStart() ?? 0 >= 1, "sectors \(String(subset, radix: 2))")
         }
+    }
+
+    @Test(arguments: StoreEngine.allCases)
+    func `a copy that a write has overtaken gets a warning, and starts`(engine: StoreEngine) throws {
+        let store = try PaddedStore(engine)
+        try store.write(bytes: 700)
+        let before = try store.log()
+        for _ in 0..<3 { try store.write(bytes: 700) }
+        let after = try store.log()
+        store.close()
+        try store.replaceLog(with: before.prefix(1024) + after.dropFirst(1024))
+        #expect(try store.checkFindings() == [.error])
+        try store.forgetSyncedWrites()
+        #expect(try store.checkFindings() == [.warning])
+        #expect(try store.sequenceAtStart() == 1)
     }
 
     @Test(arguments: StoreEngine.allCases)
@@ -170,6 +187,14 @@ private final class PaddedStore {
     func log() throws -> Data { try Data(contentsOf: logFile()) }
 
     func replaceLog(with bytes: Data) throws { try bytes.write(to: logFile()) }
+
+    func forgetSyncedWrites() throws { try FileSystem.remove("\(directory.path)/\(SyncedWrites.fileName)") }
+
+    /// The severities of what `check` finds in the log.
+    func checkFindings() throws -> [Finding.Severity] {
+        _ = try SnapshotStore(path: database)
+        return try StoreChecker.SmallFiles(MonitorDirectory(path: directory.path)).losses.map(\.severity)
+    }
 
     /// Verifies the store as a starting monitor does.
     func sequenceAtStart() throws -> UInt64? {

@@ -13,12 +13,11 @@ enum StoreVerification {
         var description: String { cause.description }
     }
 
-    /// A hole that a power loss has left in writes that were never synced, and so never acknowledged.
+    /// A hole in writes that were never synced, and so never acknowledged. A copy has no record of its synced writes.
     static func unsyncedTail(of directory: MonitorDirectory, in dataDirectory: String) -> LogHole? {
-        guard let synced = SyncedWrites(in: dataDirectory, database: directory.database),
-            let hole = try? LogHole.find(in: directory.database), synced.precede(hole)
-        else { return nil }
-        return hole
+        guard let hole = try? LogHole.find(in: directory.database) else { return nil }
+        let synced = SyncedWrites(in: dataDirectory, database: directory.database)
+        return synced?.precede(hole) ?? hole.isInPadding ? hole : nil
     }
 
     /// Cuts off the log at an unsynced tail. The bytes are kept in the data directory.
@@ -57,6 +56,11 @@ enum StoreVerification {
                 throw StoreError(
                     .corruption,
                     "\(loss) (to accept the loss, remove \(dataDirectory)/\(SyncedWrites.fileName))")
+            }
+            // The start keeps the rest of the log before the engine drops it.
+            if let hole = files.hole {
+                throw StoreError(
+                    .corruption, "\(hole.name) has an incomplete write at byte \(hole.intactSize)")
             }
             if tableTime > .zero { try readTables(of: logs.snapshot, until: .now + tableTime) }
             return files.lastSequence

@@ -23,7 +23,8 @@ uint64_t write_ahead_log_take_last_number(void);
 ///
 /// The padding never extends beyond the current block of 32 KiB. After a power loss, the sectors of an unsynced write
 /// may be present in any combination. Both engines ignore the rest of a block after zeros or a bad record, but they can
-/// resume at the next block. With more padding, `ceph-mon` could therefore replay a write without its predecessor.
+/// resume at the next block, and `ceph-mon` would then replay a write without its predecessor. A later block is therefore
+/// always appended, so that the file system publishes it only after its data, as it does in Ceph's own logs.
 class LogEnd {
 public:
     /// Whether `path` is the name of a write-ahead log.
