@@ -53,7 +53,7 @@ import Testing
                 Issue.record("\($0)")
             }
             let subject = try BlameSubject(["config", "osd", "osd_max_backfills"])
-            #expect(try Blame(subject, in: store, order: order).changes().map(\.new) == [value])
+            #expect(try Blame(subject, in: store, order: order).changes(last: 1).shown.map(\.new) == [value])
         }
     }
 }

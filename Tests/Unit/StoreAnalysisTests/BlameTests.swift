@@ -10,7 +10,8 @@ import Testing
 /// Tests the attribution of changes in recorded clusters whose commands are known.
 struct BlameTests {
     private func blame(_ words: String, in store: any KeyValueReader) throws -> [BlamedChange] {
-        try Blame(BlameSubject(words.split(separator: " ").map(String.init)), in: store).changes()
+        try Blame(BlameSubject(words.split(separator: " ").map(String.init)), in: store).changes(last: 1)
+            .shown
     }
 
     /// `size none → 3: ceph osd pool create …`
@@ -59,6 +60,15 @@ struct BlameTests {
             ])
     }
 
+    @Test func `An option without a section is found in every section`() throws {
+        #expect(
+            try told("config mon_max_pg_per_osd") == [
+                "mon mon_max_pg_per_osd 500 → none: admin: ceph config rm mon mon_max_pg_per_osd"
+            ])
+        #expect(
+            try told("config rbd-cache").first?.hasPrefix("client/host:box rbd_cache none → false") == true)
+    }
+
     @Test func `A change that no command explains is not attributed`() throws {
         // The cluster's initial keys.
         let changes = try blame("auth client.bootstrap-osd mon", in: RecordedMoments.newest())
@@ -76,6 +86,11 @@ struct BlameTests {
         ("osd 2 reweight", "0", #""osd in", "ids": ["2"]"#, false),
         ("osd 2 reweight", "0", #""osd out", "ids": ["1", "osd.2"]"#, true),
         ("osd 2 reweight", "0.299988", #""osd reweight", "id": 2, "weight": 0.3"#, true),
+        ("osd 2 weight", "0.5", #""osd crush reweight", "name": "osd.2", "weight": 0.5"#, true),
+        ("osd 2 weight", "0.5", #""osd crush reweight", "name": "osd.21", "weight": 0.5"#, false),
+        ("osd 2 weight", "0.5", #""osd reweight", "id": 2, "weight": 0.5"#, false),
+        ("osd 2 weight", "0.5", #""osd crush create-or-move", "id": 2, "weight": 0.5"#, false),
+        ("osd 2 reweight", "0.5", #""osd crush reweight", "name": "osd.2", "weight": 0.5"#, false),
         ("pool rbd rbd", "enabled", #""osd pool application enable", "pool": "other", "app": "rbd""#, false),
         ("pool rbd size", "2", #""osd pool mksnap", "pool": "rbd", "snap": "s""#, false),
         (

@@ -8,23 +8,34 @@ import SystemSupport
 struct BlameCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "blame",
-        abstract: "Shows who last changed an object: the command, the entity and its address.",
-        usage: "monstore-tool PATH blame WHAT NAME [PART]",
+        abstract: "Shows who changed an object: the commands, their entities and addresses.",
+        usage: "monstore-tool PATH blame WHAT NAME [FIELD] [--last COUNT]",
         discussion: """
             monstore-tool PATH blame pool rbd size
-            monstore-tool PATH blame pool rbd            each setting with its last change
+            monstore-tool PATH blame pool rbd              every setting
+            monstore-tool PATH blame osd 3 weight          the CRUSH weight
+            monstore-tool PATH blame config debug_ms       in every section
             monstore-tool PATH blame config osd debug_ms
             monstore-tool PATH blame auth client.nova
             monstore-tool PATH blame flag noout
 
-            Other objects: config-key KEY, rule NAME, crush, profile NAME, osd N, fs NAME [SETTING] and module NAME. A command \
+            Other objects: config SECTION, config-key KEY, rule NAME, crush, profile NAME, fs NAME [SETTING] and module NAME. \
+            An OSD has the fields weight, location, class, reweight (0 when it is out), primary-affinity and exists.
+
+            The last changes of each field are shown, newest first. If daemons made them all, the last change by a client \
+            is added. A command \
             is named if it finished when the object changed and its arguments match the change. Monitors do not log the arguments of \
             'config set' and 'config-key set', so only their sender is known. A time with '~' is estimated from nearby commits.
             """)
 
     @OptionGroup var store: StoreArgument
     @Argument(help: "pool rbd size, config osd debug_ms, auth client.nova, …") var what: [String]
+    @Option(help: ArgumentHelp("show this many changes of each field", valueName: "count")) var last = 3
     @OptionGroup var format: FormatOption
+
+    func validate() throws {
+        guard last > 0 else { throw ValidationError("--last takes a number from 1") }
+    }
 
     private func blame(_ subject: BlameSubject, _ scratch: ScratchDirectory) throws -> Blame {
         if store.isArchive {
@@ -51,7 +62,7 @@ struct BlameCommand: ParsableCommand {
         }
         let scratch = ScratchDirectory.temporary()
         defer { withExtendedLifetime(scratch) {} }
-        let changes = try blame(subject, scratch).changes()
+        let (changes, omitted) = try blame(subject, scratch).changes(last: last)
         guard !changes.isEmpty else {
             let part = subject.part.map { " \($0)" } ?? ""
             throw ToolError.notFound("no version in the store has \(subject.title)\(part)")
@@ -72,5 +83,6 @@ struct BlameCommand: ParsableCommand {
             }
         }
         try output.finish()
+        if omitted > 0 { Terminal.note("earlier changes not shown: \(omitted); raise --last to see them") }
     }
 }

@@ -1,3 +1,4 @@
+import CephCluster
 import CephCommon
 import CephEncoding
 
@@ -15,7 +16,7 @@ package struct BlameSubject: Hashable, Sendable {
     }
 
     package let kind: Kind
-    /// The object's name, such as `rbd` or `client.nova`; for an option, the section: `osd.1`.
+    /// The object's name, such as `rbd` or `client.nova`; for the configuration, a section (`osd.1`) or an option.
     package let name: String
     /// One field of the object, such as `size`, `debug_ms` or `mon`; nil for all fields.
     package let part: String?
@@ -43,6 +44,22 @@ package struct BlameSubject: Hashable, Sendable {
 
     /// The kind and name, such as `pool rbd`.
     package var title: String { name.isEmpty ? kind.rawValue : "\(kind.rawValue) \(name)" }
+
+    /// Splits a key of the configuration, such as `osd/host:a/debug_ms`.
+    static func option(atKey key: String) -> (section: String, name: String) {
+        let (who, name) = ConfigMap.parseKey(key)
+        return (who.isEmpty ? "global" : who, name)
+    }
+
+    /// Whether the subject is a key of the configuration, its section, or its option in any section.
+    func includes(optionKey key: String) -> Bool {
+        let option = Self.option(atKey: key)
+        func isOption(_ word: String) -> Bool {
+            [word, word.replacing("-", with: "_")].contains(option.name)
+        }
+        guard let part else { return option.section == name || isOption(name) }
+        return option.section == name && isOption(part)
+    }
 
     /// The Paxos service that stores the subject.
     var service: String {

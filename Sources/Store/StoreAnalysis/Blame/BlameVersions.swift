@@ -73,9 +73,9 @@ struct BlameVersions {
 
     /// The values in the oldest version, which has no predecessor to compare with.
     func base(_ version: UInt64) throws -> BlameTouch {
-        guard version > 1 else { return BlameTouch() }
         switch subject.kind {
-        case .config, .configKey: return BlameTouch(isFullState: false)
+        case .config, .configKey: return try storedValues()
+        case _ where version <= 1: return BlameTouch()
         case .auth:
             let keys = try MapVersions(reader: reader).auth(version).keys.secrets
             return BlameTouch(
@@ -83,6 +83,21 @@ struct BlameVersions {
         case .fs, .module: return try fullState(version) ?? BlameTouch()
         default: return parts(try MapVersions(reader: reader).osdMap(version))
         }
+    }
+
+    /// The present options or config-key. They have no full versions, but a value without a recorded change is also the oldest.
+    private func storedValues() throws -> BlameTouch {
+        var touch = BlameTouch(isFullState: false)
+        guard subject.kind == .config else {
+            let value = try reader.value(of: StoreKey(StorePrefix.configKeys, subject.name))
+            touch.values["value"] = value.map { counted($0.readableBytes, "byte") }
+            return touch
+        }
+        try ConfigHistory(reader: reader).forEachKey(from: "config/") { stored, value in
+            let key = String(stored.trimmingPrefix("config/"))
+            if subject.includes(optionKey: key) { touch.values[key] = value.cephText }
+        }
+        return touch
     }
 
     private func incremental(_ version: UInt64) throws -> OSDMap.Incremental {
@@ -102,12 +117,10 @@ struct BlameVersions {
         }
         let set = ConfigChangeSet(version: version, keys: keys)
         var touch = BlameTouch(isFullState: false, before: [:], time: set.stamp.isZero ? nil : set.stamp)
-        for (key, change) in set.changes {
-            let (who, name) = ConfigMap.parseKey(key)
-            guard who == subject.name else { continue }
-            touch.values[name] = change.new
-            touch.before?[name] = change.previous
-            if change.new == nil { touch.gone.insert(name) }
+        for (key, change) in set.changes where subject.includes(optionKey: key) {
+            touch.values[key] = change.new
+            touch.before?[key] = change.previous
+            if change.new == nil { touch.gone.insert(key) }
         }
         return touch.values.isEmpty && touch.gone.isEmpty ? nil : touch
     }
@@ -166,13 +179,17 @@ extension BlameVersions {
                 return BlameTouch(values: ["profile": pairs.pairsText])
             }
             return incremental.oldErasureCodeProfiles.contains(subject.name) ? BlameTouch() : nil
-        default: return osdTouch(incremental)
+        default: return try osdTouch(incremental)
         }
     }
 
-    private func osdTouch(_ incremental: OSDMap.Incremental) -> BlameTouch? {
+    private func osdTouch(_ incremental: OSDMap.Incremental) throws -> BlameTouch? {
         guard let osd = Int32(subject.name) else { return nil }
         var touch = BlameTouch(isFullState: false)
+        if incremental.crush.readableBytes > 0 {
+            touch.values = Self.parts(of: osd, in: try CrushMap.decode(from: incremental.crush))
+            touch.gone = Set(["weight", "location", "class"]).subtracting(touch.values.keys)
+        }
         if let weight = incremental.newWeight[osd] { touch.values["reweight"] = weightText(weight) }
         if let affinity = incremental.newPrimaryAffinity[osd] {
             touch.values["primary-affinity"] = weightText(affinity)
@@ -203,13 +220,33 @@ extension BlameVersions {
             return BlameTouch(
                 values: map.erasureCodeProfiles[subject.name].map { ["profile": $0.pairsText] } ?? [:])
         case .osd:
-            guard let osd = Int32(subject.name), map.exists(osd) else { return BlameTouch() }
-            return BlameTouch(values: [
-                "exists": "yes", "reweight": weightText(map.weight(of: osd)),
-                "primary-affinity": weightText(map.primaryAffinity(of: osd)),
-            ])
+            guard let osd = Int32(subject.name) else { return BlameTouch() }
+            var values = Self.parts(of: osd, in: map.crush)
+            guard map.exists(osd) else { return BlameTouch(values: values) }
+            values["exists"] = "yes"
+            values["reweight"] = weightText(map.weight(of: osd))
+            values["primary-affinity"] = weightText(map.primaryAffinity(of: osd))
+            return BlameTouch(values: values)
         default: return BlameTouch(values: ["map": "there"])
         }
+    }
+
+    /// An OSD's CRUSH weight, bucket and device class. An OSD in several buckets has a list of each.
+    private static func parts(of osd: Int32, in crush: CrushMap) -> [String: String] {
+        guard osd >= 0 else { return [:] }
+        var weights: [String] = []
+        var buckets: [String] = []
+        for bucket in crush.existingBuckets where !crush.isShadow(bucket.id) {
+            guard let position = bucket.items.firstIndex(of: osd) else { continue }
+            weights.append(weightText(bucket.itemWeight(at: position)))
+            buckets.append(crush.itemNames[bucket.id] ?? "\(bucket.id)")
+        }
+        var parts: [String: String] = [:]
+        parts["class"] = crush.className(of: osd)
+        guard !buckets.isEmpty else { return parts }
+        parts["weight"] = Set(weights).count == 1 ? weights[0] : weights.joined(separator: ", ")
+        parts["location"] = buckets.joined(separator: ", ")
+        return parts
     }
 
     private func parts(_ pool: PGPool, name: String?) -> [String: String] {

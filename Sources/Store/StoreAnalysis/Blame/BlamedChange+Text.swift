@@ -11,13 +11,13 @@ extension BlamedChange {
     package var title: String {
         let text =
             verdict == nil || !isOldKnown ? "\(part) \(shown(new))" : "\(part) \(shown(old)) → \(shown(new))"
-        return text.onOneLine
+        return ((section.map { "\($0) " } ?? "") + text).onOneLine
     }
 
-    /// The time and version of the change, such as `~2026-12-24T08:16:49, osdmap 12`.
+    /// The time and version of the change, such as `~2026-12-24T08:16:49, osdmap 12, paxos 25`.
     package var timeAndVersion: String {
         let text = time.map { (isTimeEstimated ? "~" : "") + $0.toTheSecond } ?? "at an unknown time"
-        return "\(text), \(service) \(version)"
+        return "\(text), \(service) \(version)" + (paxosVersion.map { ", paxos \($0)" } ?? "")
     }
 
     /// The commands that may have made the change, one per line.
@@ -42,7 +42,7 @@ extension BlamedChange {
 
 extension LoggedCommand {
     /// `client.admin (client.? 10.0.0.5:0/413): ceph osd pool set rbd size 2`
-    fileprivate var line: String { "\(entity) (\(from)): \(text)".onOneLine }
+    var line: String { "\(entity) (\(from)): \(text)".onOneLine }
 
     /// The seconds between the command's completion and another time.
     func distance(to other: UTime) -> Double {
@@ -54,10 +54,16 @@ extension LoggedCommand {
 extension BlamedChange: CephDumpable {
     package func dump(to formatter: inout CephFormatter) {
         formatter.string("part", part)
+        if let section { formatter.string("section", section) }
         if isOldKnown { dump("old", old, to: &formatter) }
         dump("new", new, to: &formatter)
         formatter.string("service", service)
         formatter.int("version", version)
+        if let paxosVersion {
+            formatter.int("paxos_version", paxosVersion)
+        } else {
+            formatter.null("paxos_version")
+        }
         if let time { formatter.stream("time", time) } else { formatter.null("time") }
         formatter.bool("estimated", isTimeEstimated)
         let (word, commands): (String, [LoggedCommand]) =

@@ -1,8 +1,9 @@
+import CephCluster
 import CephCommon
 import CephEncoding
 import MonitorStore
 
-/// The last change to one field of a subject, and the command that made it.
+/// A change to one field of a subject, and the command that made it.
 package struct BlamedChange: Hashable, Sendable {
     package enum Verdict: Hashable, Sendable {
         /// The command names this exact change, and finished at the time of the change.
@@ -27,9 +28,22 @@ package struct BlamedChange: Hashable, Sendable {
     package let isTimeEstimated: Bool
     /// Nil for a part that has not changed since the oldest version that the store has, which is ``version``.
     package internal(set) var verdict: Verdict?
+    /// The Paxos version that committed ``version``; nil if the log no longer has it.
+    var paxosVersion: UInt64?
+    /// The section of an option, such as `osd`, unless the subject names it.
+    var section: String?
+
+    /// Whether a client's command made the change, as opposed to a daemon.
+    var isByClient: Bool {
+        switch verdict {
+        case .command(let command): command.entity.hasPrefix("client.")
+        case .oneOf(let commands): commands.contains { $0.entity.hasPrefix("client.") }
+        default: false
+        }
+    }
 }
 
-/// Finds who last changed a subject, by matching the versions that changed it with the commands in the audit log.
+/// Finds who changed a subject, by matching the versions that changed it with the commands in the audit log.
 package struct Blame {
     private let subject: BlameSubject
     private let reader: any KeyValueReader
@@ -49,19 +63,36 @@ package struct Blame {
         trail = try AuditTrail(reader)
     }
 
-    /// The last change of each field, newest first; empty if no version contains the subject.
-    package func changes() throws -> [BlamedChange] {
-        var search = ChangeSearch(wanted: subject.part)
+    /// The last changes of each field, newest first, and the number of changes that are left out.
+    ///
+    /// A daemon such as the autoscaler may make any number of changes, so the last change by a client is always included.
+    /// - Parameter count: the number of changes for each field.
+    package func changes(last count: Int) throws -> (shown: [BlamedChange], omitted: Int) {
+        let all = try search().filter(isWorthReporting)
+        let shown = Dictionary(grouping: all, by: \.part).values.flatMap { found in
+            let newest = found.prefix(count).map(attributed)
+            guard !newest.contains(where: \.isByClient) else { return newest }
+            let earlier = found.dropFirst(count).lazy.map(attributed).first(where: \.isByClient)
+            return newest + [earlier].compactMap(\.self)
+        }
+        let sorted = shown.sorted {
+            ($0.version, $1.section ?? "", $1.part) > ($1.version, $0.section ?? "", $0.part)
+        }
+        return (sorted, all.count - shown.count)
+    }
+
+    private func search() throws -> [ChangeSearch.Found] {
+        // The fields of the configuration include their sections, and `BlameVersions` selects them.
+        var search = ChangeSearch(wanted: subject.kind == .config ? nil : subject.part)
         let numbers = try versions.versions()
-        for version in numbers.reversed() where !search.isDone {
+        for version in numbers.reversed() {
             // An unreadable version must not prevent reporting the others.
             guard let touch = try? versions.touch(version) else { continue }
             search.goBack(to: version, touch)
         }
-        if let oldest = numbers.first, !search.isDone { search.end(at: oldest, try versions.base(oldest)) }
-        return search.found.filter(isWorthReporting).map(attributed).sorted {
-            ($0.version, $1.part) > ($1.version, $0.part)
-        }
+        let oldest = numbers.first ?? 0
+        search.end(at: oldest, try versions.base(oldest))
+        return search.found
     }
 
     /// Hides the settings of a new pool that have their default values.
@@ -75,10 +106,13 @@ package struct Blame {
     private func attributed(_ found: ChangeSearch.Found) -> BlamedChange {
         let position = order.position(of: subject.service, found.version)
         let estimate = position > 0 ? order.time(at: position) : nil
+        let option = subject.kind == .config ? BlameSubject.option(atKey: found.part) : nil
         var change = BlamedChange(
-            part: found.part, old: found.old, isOldKnown: found.isOldKnown, new: found.new,
+            part: option?.name ?? found.part, old: found.old, isOldKnown: found.isOldKnown, new: found.new,
             service: subject.service, version: found.version,
             time: found.time ?? estimate, isTimeEstimated: found.time == nil, verdict: nil)
+        change.paxosVersion = position > 0 && found.isChange ? position : nil
+        change.section = option?.section == subject.name ? nil : option?.section
         if found.isChange { change.verdict = verdict(on: change) }
         return change
     }
@@ -111,88 +145,5 @@ package struct Blame {
             return .oneOf(senders.count == 1 ? [closest] : possible)
         }
         return .nobody(near: Array(nearest.filter { $0.distance(to: time) <= 10 }.prefix(5)))
-    }
-}
-
-/// Walks backwards through the versions, and finds where each field got its current value.
-private struct ChangeSearch {
-    struct Found {
-        let part: String
-        let old: String?
-        let new: String?
-        let version: UInt64
-        let time: UTime?
-        let isChange: Bool
-        var isOldKnown = true
-    }
-
-    private struct Seen {
-        let value: String?
-        let version: UInt64
-        let time: UTime?
-    }
-
-    let wanted: String?
-    private(set) var found: [Found] = []
-    private var done: Set<String> = []
-    private var seen: [String: Seen] = [:]
-    /// The earliest full state so far. A field that it lacks was removed by then.
-    private var fullState: Seen?
-    /// The earliest full state for each field that some full states do not record.
-    private var fullStateOfUnrecorded: [String: Seen?] = [:]
-
-    init(wanted: String?) { self.wanted = wanted }
-
-    var isDone: Bool { wanted.map(done.contains) ?? false }
-
-    mutating func goBack(to version: UInt64, _ touch: BlameTouch) {
-        var parts = Set(touch.values.keys).union(touch.gone)
-        if touch.isFullState { parts.formUnion(seen.keys) }
-        parts.subtract(touch.unrecorded)
-        for part in parts where !done.contains(part) && (wanted == nil || wanted == part) {
-            let present = Seen(value: touch.values[part], version: version, time: touch.time)
-            if touch.isChange {
-                add(part, old: nil, present, isOldKnown: false)
-            } else if let before = touch.before {
-                add(part, old: before[part], seen[part] ?? present)
-            } else if let later = seen[part] ?? fullStateAfter(part) {
-                if later.value != present.value {
-                    add(part, old: present.value, later)
-                } else {
-                    seen[part] = present
-                }
-            } else {
-                seen[part] = present
-            }
-        }
-        guard touch.isFullState else { return }
-        for part in touch.unrecorded where fullStateOfUnrecorded[part] == nil {
-            fullStateOfUnrecorded[part] = .some(fullState)
-        }
-        fullState = Seen(value: nil, version: version, time: touch.time)
-    }
-
-    private func fullStateAfter(_ part: String) -> Seen? {
-        if let known = fullStateOfUnrecorded[part] { return known }
-        return fullState
-    }
-
-    private mutating func add(_ part: String, old: String?, _ seen: Seen, isOldKnown: Bool = true) {
-        done.insert(part)
-        found.append(
-            Found(
-                part: part, old: old, new: seen.value, version: seen.version, time: seen.time, isChange: true,
-                isOldKnown: isOldKnown))
-    }
-
-    /// - Parameter base: the values in the oldest version.
-    mutating func end(at oldest: UInt64, _ base: BlameTouch) {
-        goBack(to: oldest, base)
-        for (part, last) in seen where !done.contains(part) {
-            found.append(
-                Found(
-                    part: part, old: last.value, new: last.value, version: oldest, time: last.time,
-                    isChange: false))
-        }
     }
 }

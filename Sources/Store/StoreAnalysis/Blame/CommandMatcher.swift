@@ -45,6 +45,13 @@ struct CommandMatcher {
                 || ["config reset", "config assimilate-conf"].contains(prefix)
         case .configKey: return command.isHidden && change.new != nil
         case .auth: return prefix == "auth import"
+        case .osd where ["weight", "location", "class"].contains(change.part):
+            return prefix == "osd setcrushmap" || prefix == "osd crush set" && command["id"] == nil
+                || prefix == "osd crush reweight-subtree" && change.part == "weight"
+                    && says(command, "weight")
+                || ["osd crush rename-bucket", "osd crush swap-bucket"].contains(prefix)
+                    && change.part == "location"
+                || prefix == "osd crush class rename" && change.part == "class"
         case .osd:
             return prefix == "osd reweightn" && change.part == "reweight"
                 || ["osd new", "osd create"].contains(prefix) && command["id"] == nil && change.old == nil
@@ -81,12 +88,12 @@ struct CommandMatcher {
         case .crush: command.prefix != "osd pool create" || command["pool_type"] == ["erasure"]
         // `osd purge 3` removes the key of osd.3.
         case .auth: has([name], in: "entity") || has([name, String(name.trimmingPrefix("osd."))], in: "id")
-        case .osd: has([name, "osd.\(name)", "all", "any", "*"], in: "id", "ids")
+        case .osd: has([name, "osd.\(name)", "all", "any", "*"], in: "id", "ids", "name")
         case .pool:
             has(
                 [name] + (change.part == "name" ? [change.old, change.new].compactMap(\.self) : []),
                 in: "pool", "srcpool", "destpool", "tierpool", "metadata", "data")
-        case .config: has([name], in: "who")
+        case .config: has([change.section ?? name], in: "who")
         case .configKey: has([name], in: "key")
         case .flag: has([name], in: "key") || name == "pause" && command.prefix.hasSuffix("pause")
         // An erasure-coded pool gets a rule of its own name.
@@ -102,8 +109,19 @@ struct CommandMatcher {
         case "osd out": change.part == "reweight" && change.new == "0"
         case "osd in": change.part == "reweight" && change.new != "0"
         case "osd reweight", "osd primary-affinity":
-            command.prefix.hasSuffix(change.part) && says(command, "weight")
-        case "osd new", "osd create": change.old == nil
+            command.prefix == "osd \(change.part)" && says(command, "weight")
+        case "osd crush reweight": change.part == "weight" && says(command, "weight")
+        case "osd crush add", "osd crush set":
+            change.part == "location" || change.part == "weight" && says(command, "weight")
+        // An OSD that starts sends this command, which keeps the weight that the OSD already has.
+        case "osd crush create-or-move":
+            change.part == "location" || change.part == "weight" && change.old == nil
+        case "osd crush move": change.part == "location"
+        case "osd crush rm", "osd crush remove", "osd crush unlink":
+            change.part == "location" || ["weight", "class"].contains(change.part) && change.new == nil
+        case "osd crush set-device-class": change.part == "class" && change.new != nil
+        case "osd crush rm-device-class": change.part == "class" && change.new == nil
+        case "osd new", "osd create": change.old == nil && !["weight", "location"].contains(change.part)
         case "osd rm", "osd purge-actual", "osd purge-new": change.new == nil
         default: false
         }

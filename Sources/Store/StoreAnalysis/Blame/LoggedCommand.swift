@@ -3,7 +3,7 @@ import CephCommands
 import CephCommon
 import CephEncoding
 
-/// A finished monitor command, parsed from its audit log entry:
+/// A monitor command, parsed from its audit log entry:
 /// `from='client.? 10.0.0.5:0/413' entity='client.admin' cmd='[{"prefix": "osd set", "key": "noout"}]': finished`.
 package struct LoggedCommand: Hashable, Sendable {
     package let time: UTime
@@ -17,6 +17,8 @@ package struct LoggedCommand: Hashable, Sendable {
     /// text monitors never
     /// log, since it may have secrets: `config set` and `config-key set`.
     let arguments: [Argument]
+    /// The end of the line: `dispatch`, `finished` or `access denied`.
+    let stage: String
 
     struct Argument: Hashable, Sendable {
         let name: String
@@ -38,28 +40,38 @@ package struct LoggedCommand: Hashable, Sendable {
         }
     }
 
-    /// - Returns: nil for all other lines.
+    /// - Returns: nil unless the entry is the line of a finished command.
     package init?(_ entry: LogEntry, version: UInt64) {
-        guard entry.channel == LogChannel.audit else { return nil }
-        var rest = Substring(entry.message)
+        guard entry.channel == LogChannel.audit, !entry.message.hasSuffix(": dispatch") else { return nil }
+        self.init(message: entry.message, time: entry.stamp, version: version)
+        guard isFinished else { return nil }
+    }
+
+    /// Parses an audit line of any stage.
+    init?(message: String, time: UTime, version: UInt64) {
+        var rest = Substring(message)
         guard let from = Self.quoted("from", &rest), let entity = Self.quoted("entity", &rest),
             entity != "admin socket"
         else { return nil }
-        (time, self.version) = (entry.stamp, version)
+        self.time = time
+        self.version = version
         self.from = from
         self.entity = entity
         rest = rest.drop { $0 == " " }
-        if rest.isEmpty {
+        guard !rest.isEmpty else {
             arguments = []
-        } else {
-            guard rest.hasPrefix("cmd='"), rest.hasSuffix("': finished") else { return nil }
-            let text = rest.dropFirst(5).dropLast(11)
-            guard let start = text.firstIndex(of: "{"), let end = text[start...].lastIndex(of: "}"),
-                let values = try? CommandJSON.values(in: String(text[start...end]).cephBytes), !values.isEmpty
-            else { return nil }
-            arguments = values.sorted { $0.key < $1.key }.map { Argument($0.key, $0.value) }
+            stage = "finished"
+            return
         }
+        guard rest.hasPrefix("cmd="), let start = rest.firstIndex(of: "{"),
+            let end = rest[start...].lastIndex(of: "}"), let colon = rest[end...].lastIndex(of: ":"),
+            let values = try? CommandJSON.values(in: String(rest[start...end]).cephBytes), !values.isEmpty
+        else { return nil }
+        arguments = values.sorted { $0.key < $1.key }.map { Argument($0.key, $0.value) }
+        stage = String(rest[colon...].dropFirst().drop { $0 == " " })
     }
+
+    var isFinished: Bool { stage == "finished" }
 
     /// Consumes `name='…'`, and returns its value.
     private static func quoted(_ name: String, _ rest: inout Substring) -> String? {
@@ -74,7 +86,7 @@ package struct LoggedCommand: Hashable, Sendable {
     /// `10.0.0.5:0/413`; nil for a command that another monitor forwarded.
     package var address: String? {
         let text = from.drop { $0 != " " }.dropFirst()
-        return text.isEmpty ? nil : String(text)
+        return text.isEmpty || text == "-" ? nil : String(text)
     }
 
     /// Key and host, without the connection's number.

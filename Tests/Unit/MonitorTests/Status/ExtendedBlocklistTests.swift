@@ -40,7 +40,7 @@ import Testing
         let (monitor, environment) = try TestEnvironment.newCluster()
         _ = try monitor.ask("osd new", ["uuid": "6f1ea28c-5a0c-4d5e-9d4e-2f1f1b1c9e11"])
         func blame() throws -> [String] {
-            try Blame(BlameSubject(["osd", "0"]), in: environment.store).changes().map {
+            try Blame(BlameSubject(["osd", "0"]), in: environment.store).changes(last: 1).shown.map {
                 "\($0.title) \($0.version)"
             }
         }
