@@ -21,7 +21,7 @@ import Testing
         #expect(pool.count == 2 && pool.last?.hasSuffix("pool 'old' renamed to 'new'") == true)
         let key = try Tool.run(archive, "history", "--who", "client.nova").text
         #expect(key.contains("client.nova added (mon 'allow r')") && key.contains("client.nova removed"))
-        #expect(key.contains(#"entity='client.admin' cmd=[{"prefix": "auth rm""#))
+        #expect(key.contains("): ceph auth rm client.nova\n"))
         #expect(try Tool.run(archive, "history", "--who", "client.nov").text.isEmpty)
     }
 

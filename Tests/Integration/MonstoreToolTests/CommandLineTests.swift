@@ -56,7 +56,8 @@ import Testing
         }
         let time = "2026-11-21T09:21:14"
         #expect(
-            try history("--from", time, "--to", time) == "\(time).779445+0000  osdmap e19: flags set: noout\n"
+            try history("--from", time, "--to", time)
+                == "\(time).779445+0000  paxos 38  osdmap e19: flags set: noout\n"
         )
         #expect(try history("--from-version", "19").hasPrefix(time))
     }

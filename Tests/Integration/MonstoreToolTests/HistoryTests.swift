@@ -46,11 +46,21 @@ import Testing
         #expect(warnings.count < usual.count)
     }
 
+    @Test func `The commands of an entity have one line each, unless the audit log is requested`() throws {
+        let commands = try lines("history", "--who", "client.admin").filter { $0.contains("noout") }
+        #expect(commands.count == 1)
+        #expect(
+            commands.first?.hasSuffix("client.admin (client.? 127.0.0.1:0/3726977507): ceph osd set noout")
+                == true)
+        #expect(try lines("history", "--who", "client.admin", "--audit").count { $0.contains("noout") } == 2)
+    }
+
     @Test func `History in JSON has the fields of each line`() throws {
         let result = try Tool.run(SmallStore.path, "history", "-f", "json")
         let events = try #require(try JSONSerialization.jsonObject(with: result.output) as? [[String: Any]])
         #expect(events.count == (try lines("history").count))
-        #expect(Set(events[0].keys) == ["time", "estimated", "service", "version", "changes"])
+        #expect(
+            Set(events[0].keys) == ["time", "estimated", "service", "version", "paxos_version", "changes"])
         #expect(events.allSatisfy { ($0["changes"] as? [String])?.isEmpty == false })
     }
 

@@ -14,7 +14,13 @@ struct History: ParsableCommand {
         discussion: """
             The changes come from the versions that the store still has. A time with '~' is estimated from nearby commits. \
             Keys are never shown, and config-key values only by their size. PG states (--service mgrstat) and commands \
-            (--audit) are listed only on request.
+            (--audit, --who) are listed only on request.
+
+            Each line names the Paxos version that committed the change, if the log still has it. To see its transaction:
+            monstore-tool PATH dump-paxos --start N --end N --decode
+
+            --who prints one line per command. A change that is 'not logged as finished' may have failed, had no effect, or \
+            been run by the manager, or that line was lost in a restart. 'blame' finds the commands that changed one object.
             """)
 
     @OptionGroup var store: StoreArgument
@@ -35,7 +41,7 @@ struct History: ParsableCommand {
             "only cluster log lines of at least this level: debug, info, sec, warn, error (default: info; debug with --audit or --who)"
     )
     var level: String?
-    @Flag(help: "include commands from the audit log") var audit = false
+    @Flag(help: "include the lines of the audit log, as they were written") var audit = false
     @Option(help: "only changes to this pool") var pool: String?
     @Option(
         help: ArgumentHelp(
@@ -92,7 +98,19 @@ struct History: ParsableCommand {
         try output.finish()
     }
 
+    /// Calls `emit` with each event to print, and says so if there is none.
     private func forEachEvent(_ emit: (HistoryEvent) throws -> Void) throws {
+        var isEmpty = true
+        var merger = who != nil && !audit ? CommandMerger() : nil
+        try forEachSelectedEvent { event in
+            isEmpty = false
+            try merger?.add(event, emit: emit) ?? emit(event)
+        }
+        try merger?.finish(emit: emit)
+        if isEmpty { Terminal.note("no change in the history of \(store.path) matches the selection") }
+    }
+
+    private func forEachSelectedEvent(_ emit: (HistoryEvent) throws -> Void) throws {
         func body(_ event: HistoryEvent) throws {
             let ofPool = pool.map { event.about(pool: $0) } ?? event
             if let wanted = who.map({ ofPool?.about(entity: $0) }) ?? ofPool { try emit(wanted) }

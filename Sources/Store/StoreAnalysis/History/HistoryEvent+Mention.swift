@@ -12,9 +12,7 @@ extension HistoryEvent {
 
     private func only(_ isWanted: (String) -> Bool) -> HistoryEvent? {
         let wanted = changes.filter(isWanted)
-        guard !wanted.isEmpty else { return nil }
-        return HistoryEvent(
-            time: time, isEstimated: isEstimated, service: service, version: version, changes: wanted)
+        return wanted.isEmpty ? nil : with(changes: wanted)
     }
 
     /// Whether a text contains a name as a complete word: `osd.12` does not contain `osd.1`.

@@ -12,7 +12,9 @@ package struct HistoryEvent: Sendable, Hashable {
     package let service: String
     package let version: UInt64
     /// One sentence for each change, without line breaks.
-    package let changes: [String]
+    package private(set) var changes: [String]
+    /// The Paxos version that committed ``version``; nil if the log no longer has it.
+    package internal(set) var paxosVersion: UInt64?
 
     init(
         time: UTime?, isEstimated: Bool = false, service: String, version: UInt64, changes: [String]
@@ -22,6 +24,13 @@ package struct HistoryEvent: Sendable, Hashable {
         self.service = service
         self.version = version
         self.changes = changes.map(\.onOneLine)
+    }
+
+    /// The same event with other sentences.
+    func with(changes: [String]) -> HistoryEvent {
+        var event = self
+        event.changes = changes.map(\.onOneLine)
+        return event
     }
 
     /// Maps have epochs, everything else has versions.
@@ -38,7 +47,8 @@ package struct HistoryEvent: Sendable, Hashable {
 extension HistoryEvent: CustomStringConvertible {
     package var description: String {
         let letter = Self.epochs.contains(service) ? "e" : "v"
-        return "\(timeText)  \(service) \(letter)\(version): \(changes.joined(separator: "; "))"
+        let commit = paxosVersion.map { "paxos \($0)  " } ?? ""
+        return "\(timeText)  \(commit)\(service) \(letter)\(version): \(changes.joined(separator: "; "))"
     }
 }
 
@@ -46,7 +56,8 @@ extension HistoryEvent {
     /// The event as a line of an archive: its fields, with tabs between them. No field has a tab or a line break.
     package var line: String {
         let time = time.map { "\($0)" } ?? ""
-        return ([time, isEstimated ? "~" : "", service, "\(version)"] + changes).joined(separator: "\t")
+        let marks = (isEstimated ? "~" : "") + (paxosVersion.map(String.init) ?? "")
+        return ([time, marks, service, "\(version)"] + changes).joined(separator: "\t")
     }
 
     /// - Returns: nil for a line in another format.
@@ -54,8 +65,9 @@ extension HistoryEvent {
         let fields = line.split(separator: "\t", omittingEmptySubsequences: false).map(String.init)
         guard fields.count >= 4, let version = UInt64(fields[3]) else { return nil }
         self.init(
-            time: TypedTime(fields[0])?.start, isEstimated: fields[1] == "~", service: fields[2],
+            time: TypedTime(fields[0])?.start, isEstimated: fields[1].hasPrefix("~"), service: fields[2],
             version: version, changes: Array(fields[4...]))
+        paxosVersion = UInt64(fields[1].trimmingPrefix("~"))
     }
 }
 
@@ -65,6 +77,11 @@ extension HistoryEvent: CephDumpable {
         formatter.bool("estimated", isEstimated)
         formatter.string("service", service)
         formatter.int("version", version)
+        if let paxosVersion {
+            formatter.int("paxos_version", paxosVersion)
+        } else {
+            formatter.null("paxos_version")
+        }
         formatter.strings("changes", each: "change", changes)
     }
 }

@@ -58,9 +58,10 @@ final class HistorySource {
         // A service's versions keep their order, even if clocks were set back.
         let key = [own, lastKey].compactMap(\.self).max()
         lastKey = key
-        let event = HistoryEvent(
+        var event = HistoryEvent(
             time: own ?? key, isEstimated: isEstimated, service: history.service, version: version,
             changes: moment.changes)
+        event.paxosVersion = position > 0 ? position : nil
         return Keyed(event: event, key: key, position: position)
     }
 }
