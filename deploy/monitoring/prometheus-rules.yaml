@@ -1,4 +1,4 @@
-# Alerts for monitors started with --metrics-addr. The rules expect the job name ceph-mon in prometheus.yml:
+# Alerts for monitors with mon_metrics_addr or --metrics-addr. The rules expect the job name ceph-mon in prometheus.yml:
 #
 #   scrape_configs:
 #     - job_name: ceph-mon
@@ -6,7 +6,7 @@
 #       static_configs: [{targets: ['10.0.0.1:9293', '10.0.0.2:9293', '10.0.0.3:9293']}]
 #   rule_files: [/etc/prometheus/swift-ceph-mon.yaml]
 #
-# Use the port that you gave to --metrics-addr. The container image defaults to 9293.
+# Use the port of that address. The container image defaults to 9293.
 groups:
   - name: ceph-mon
     rules:

@@ -116,7 +116,7 @@ struct CommandLineMatch {
             return "\(word) needs a value"
         }
         let options = named.keys.map { "--" + $0.replacing("_", with: "-") }.sorted()
-        let near = options.nearest(to: word).map { "; did you mean \($0)?" } ?? ""
+        let near = options.suggestion(for: word, quote: "").map { "; \($0)" } ?? ""
         return "there is no option \(word)\(near)"
     }
 }

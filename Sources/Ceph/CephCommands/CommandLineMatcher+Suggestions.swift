@@ -11,8 +11,7 @@ extension CommandLineMatcher {
             let shown = longer.prefix(12).joined(separator: ", ")
             return "'\(typed)' is incomplete; possible completions: \(shown)\(longer.count > 12 ? ", …" : "")"
         }
-        guard let near = nearest(to: words) else { return "no valid command found" }
-        return "no valid command found; did you mean '\(near)'?"
+        return "no valid command found" + (nearest(to: words).asSuggestion().map { "; \($0)" } ?? "")
     }
 
     /// The usage and description of each command that begins with these words; of all commands if there are
@@ -39,17 +38,13 @@ extension CommandLineMatcher {
             .filter { typed.isBegin(of: $0) }.sorted()
     }
 
-    /// The command at the smallest edit distance, if that distance is small. Trailing arguments are ignored.
-    private func nearest(to words: [String]) -> String? {
-        var best: (distance: Int, prefix: String)?
-        for command in commands where !command.flags.contains(.obsolete) {
-            let prefix = CommandSignature.prefix(of: command.signature)
-            let typed = words.prefix(prefix.split(separator: " ").count).joined(separator: " ")
-            if let distance = typed.typingErrors(in: prefix), distance < best?.distance ?? .max {
-                best = (distance, prefix)
-            }
+    /// The commands at the smallest edit distance, if that distance is small. Trailing arguments are ignored.
+    private func nearest(to words: [String]) -> [String] {
+        let prefixes = commands.filter { !$0.flags.contains(.obsolete) }
+            .map { CommandSignature.prefix(of: $0.signature) }
+        return prefixes.withFewestErrors { prefix in
+            words.prefix(prefix.split(separator: " ").count).joined(separator: " ").typingErrors(in: prefix)
         }
-        return best?.prefix
     }
 }
 
@@ -79,10 +74,21 @@ extension CommandParameter {
 }
 
 extension [String] {
-    /// The word at the smallest edit distance from `typed`, if that distance is small.
-    package func nearest(to typed: String) -> String? {
-        compactMap { word in typed.typingErrors(in: word).map { (errors: $0, word: word) } }
-            .min { $0.errors < $1.errors }?.word
+    /// A question such as `did you mean 'noout' or 'noup'?`, with the words that are nearest to `typed`.
+    /// - Returns: nil if no word is near enough for a typo.
+    package func suggestion(for typed: String, quote: String = "'") -> String? {
+        withFewestErrors { typed.typingErrors(in: $0) }.asSuggestion(quote: quote)
+    }
+
+    fileprivate func withFewestErrors(_ errors: (String) -> Int?) -> [String] {
+        let counted = compactMap { word in errors(word).map { (errors: $0, word: word) } }
+        let fewest = counted.map(\.errors).min()
+        return Set(counted.filter { $0.errors == fewest }.map(\.word)).sorted()
+    }
+
+    fileprivate func asSuggestion(quote: String = "'") -> String? {
+        guard !isEmpty else { return nil }
+        return "did you mean " + prefix(4).map { quote + $0 + quote }.joined(separator: " or ") + "?"
     }
 }
 

@@ -43,7 +43,7 @@ extension CommandParameter {
             }
         case "CephChoices":
             guard !choices.contains(word) else { break }
-            let near = choices.nearest(to: word).map { "is unknown; did you mean '\($0)'?" }
+            let near = choices.suggestion(for: word).map { "is unknown; \($0)" }
             throw InvalidWord("\(word) \(near ?? "is not one of \(choices.joined(separator: ", "))")")
         case "CephOsdName": return try osd(word)
         case "CephName": try checkName(word)

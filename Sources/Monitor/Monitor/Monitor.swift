@@ -27,6 +27,8 @@ package final class Monitor {
     private let initialMonMap: MonMap
     /// The number of peers at which the messenger refuses clients.
     package var sessionLimit = Int.max
+    /// The version and commit of the program, for `monctl doctor`.
+    package var build = ""
     /// The quorum that an offline monitor reports in place of its own.
     var recordedQuorum: RecordedQuorum?
 

@@ -1,3 +1,4 @@
+import BuildIdentity
 import CephAuth
 import CephCluster
 import CephEncoding
@@ -10,7 +11,6 @@ import NIOCore
 import NIOPosix
 import SystemPackage
 import SystemSupport
-import WebPort
 
 /// A running monitor with its store, its loop, its network, and its admin and metrics sockets.
 package final class MonitorDaemon: @unchecked Sendable {
@@ -41,7 +41,8 @@ package final class MonitorDaemon: @unchecked Sendable {
     private var managerLink: ManagerLink?
     private var adminCommands: AdminCommands?
     private var adminSocket: AdminSocket?
-    private var metrics: WebServer?
+    /// Set on the loop.
+    var metricsPort: MetricsPort?
     let ended: EventLoopPromise<String?>
 
     init(
@@ -187,6 +188,7 @@ package final class MonitorDaemon: @unchecked Sendable {
         let monitor = Monitor(
             name: configuration.id, monmap: monmap, environment: environment,
             options: configuration.options)
+        monitor.build = BuildIdentity.description
         monitor.sessionLimit = descriptors.sockets.peers
         monitor.adoptReleases(of: configuration)
         monitor.services.keyValues.initialOptions = [.auth_allow_insecure_global_id_reclaim: false]
@@ -211,6 +213,7 @@ package final class MonitorDaemon: @unchecked Sendable {
             snapshot.adopt(policy)
             self?.network?.messenger?.adopt(policy)
             self?.managerLink?.adopt(policy)
+            self?.metricsPort?.move(to: monitor.options.string(.mon_metrics_addr))
         }
         monitor.onOptionsChanged?()
         prepareForRepair(monitor, environment)
@@ -280,9 +283,9 @@ package final class MonitorDaemon: @unchecked Sendable {
                 monitor.onTell = { [unowned commands] in commands.run($0, for: $1, $2) }
                 monitor.manager.counters = { [weak counters] in counters?.all ?? [] }
                 self.adminCommands = commands
+                let metrics = Metrics(monitor: monitor, counters: counters, network: self.network)
                 return (
-                    NIOLoopBound(commands, eventLoop: self.loop),
-                    NIOLoopBound(self.webAnswers(monitor, counters), eventLoop: self.loop)
+                    NIOLoopBound(commands, eventLoop: self.loop), NIOLoopBound(metrics, eventLoop: self.loop)
                 )
             }
         }.get()
@@ -299,9 +302,7 @@ package final class MonitorDaemon: @unchecked Sendable {
                     level: -1)
             }
         }
-        self.metrics = try await steps.openMetrics(on: loop) { [loop] request in
-            loop.submit { metrics.value.answer(request) }
-        }
+        try await openMetricsPort(serving: metrics)
     }
 
     private func adminSocketMode() -> UInt32? {
@@ -311,16 +312,6 @@ package final class MonitorDaemon: @unchecked Sendable {
         log.note(
             "admin_socket_mode '\(text)' is not an octal number up to 0777; using 0755", level: -1)
         return nil
-    }
-
-    private func webAnswers(_ monitor: Monitor, _ counters: CounterCollection) -> WebEndpoints {
-        let line = configuration.commandLine
-        let audience =
-            line.metricsAddress.flatMap(WebAddress.init).map { WebAudience(at: $0, isPublic: line.showsPage) }
-            ?? .nobody
-        return WebEndpoints(
-            monitor, Metrics(monitor: monitor, counters: counters, network: network),
-            page: audience == .nobody ? nil : LivePage(of: monitor, on: loop), audience: audience)
     }
 
     /// Waits until the monitor stops. Returns the reason for a failure, or nil for a clean stop.
@@ -372,11 +363,12 @@ package final class MonitorDaemon: @unchecked Sendable {
         _ = try? await loop.submit { self.runningVerification }.get()?.get()
         try await loop.flatSubmit { self.saveRepairSettings() }.get()
         try await adminSocket?.close()
-        try await metrics?.close()
+        await metricsPort?.close()
         try await loop.submit {
             self.environment?.close()
             self.monitor = nil
             self.adminCommands = nil
+            self.metricsPort = nil
             self.environment = nil
         }.get()
         try await group.shutdownGracefully()

@@ -41,7 +41,7 @@ struct CephCommand: AsyncParsableCommand {
             "--out-file", "--connect-timeout", "--timeout", "--period", "--watch", "--watch-channel",
             "--allow-unencrypted", "--help", "--version",
         ]
-        let suggestion = names.nearest(to: option).map { "; did you mean \($0)?" }
+        let suggestion = names.suggestion(for: option, quote: "").map { "; \($0)" }
         return ValidationError("unknown option \(option)\(suggestion ?? "")")
     }
 }

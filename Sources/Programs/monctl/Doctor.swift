@@ -11,7 +11,8 @@ struct Doctor: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "doctor", abstract: "Checks the monitors, the network and this host's client.",
         discussion: """
-            Needs no quorum, changes nothing, and takes less than 15 seconds. As root on a monitor's host, it also examines \
+            First lists each monitor with its state, program, version and store size. Needs no quorum, changes nothing, \
+            and takes less than 15 seconds. As root on a monitor's host, it also examines \
             that monitor's files and start, and uses its key to compare the keys and clocks of all monitors.
 
             Exit status: 0 no fault, and a login has worked; 2 a cause was found; 3 a fault without a known cause, or an untested client.

@@ -38,7 +38,7 @@ struct Monctl: AsyncParsableCommand {
         version: "monctl \(BuildIdentity.description), for monitors of \(MonitorVersion.pretty) and others",
         subcommands: [
             CephCommand.self, Doctor.self, Plan.self, Tell.self, DaemonCommand.self, Backup.self, Follow.self,
-            MoveMonitors.self,
+            MoveMonitors.self, Completion.self,
             Help.self,
         ],
         defaultSubcommand: CephCommand.self)
@@ -61,9 +61,13 @@ struct Monctl: AsyncParsableCommand {
     }
 
     private static func runCommandLine() async {
+        let arguments = Array(Invocation.arguments.dropFirst())
+        // Shell completion needs the command line unchanged.
+        guard arguments.first != "complete" else {
+            return CompletionWords(Array(arguments.dropFirst())).candidates.forEach { Terminal.print($0) }
+        }
         do {
-            let (options, words) = try OptionOrder.sorted(
-                Array(Invocation.arguments.dropFirst()), after: environmentVariable("CEPH_ARGS"))
+            let (options, words) = try OptionOrder.sorted(arguments, after: environmentVariable("CEPH_ARGS"))
             var command = try CephCommand.plain(words, options: options) ?? parseCommand(options + words)
             if var command = command as? any AsyncParsableCommand {
                 try await command.run()

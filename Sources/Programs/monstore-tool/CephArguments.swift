@@ -51,12 +51,7 @@ struct CephArguments {
         if words.count >= 2, !commands.contains(words[0]), commands.contains(words[1]) {
             words.swapAt(0, 1)
         } else if let first = words.first, !first.hasPrefix("-"), !commands.contains(first) {
-            throw ValidationError(
-                words.count == 1
-                    ? "no command given for \(first)"
-                    : "unrecognized command '\(words[1])'"
-                        + (MonstoreTool.commandNames.nearest(to: words[1]).map { "; did you mean '\($0)'?" }
-                            ?? ""))
+            throw UnknownCommand.error(for: words)
         }
         output = try OutputOption(takingFrom: &words)
         normalized = words

@@ -20,8 +20,9 @@ struct DecodedValue {
             return
         }
         typeName = StoreTransaction.cephTypeName
-        contents = DecodedTransaction(
-            try CephDecoder.decode(StoreTransaction.self, from: value, named: "paxos/\(key.key)"))
+        contents = ShownTransaction(
+            try CephDecoder.decode(StoreTransaction.self, from: value, named: "paxos/\(key.key)"), .all,
+            isDecoded: true)
     }
 
     static func isKnown(_ key: StoreKey) -> Bool {

@@ -18,9 +18,9 @@ enum Overview {
           check       Find corruption, and show how to fix it.
           summary     Show the cluster, the last write and the space usage.
           ask         Run a read-only 'ceph' command, as in 'ask osd tree'.
-          history     List the cluster's changes, as in 'history --from 1h'.
+          history     List the cluster's changes; 'blame' shows who made one.
           get         Print a map, or the value of a key.
-          dump-keys   List all keys; 'dump' adds their values.
+          dump-keys   List all keys, or those of a prefix; 'dump' adds their values.
           dump-paxos  Print the transaction of each Paxos version; try --decode.
 
         FIX OR CHANGE A STOPPED MONITOR:

@@ -72,6 +72,29 @@ struct StatusPageTests {
         return page.text
     }
 
+    @Test func `the option mon_metrics_addr opens the port, and a bad value does not prevent a start`() throws
+    {
+        let cluster = try OwnCluster()
+        let port = try CephMonitor.freePort()
+        func restart() throws {
+            cluster.stop()
+            try cluster.start()
+            try cluster.waitForQuorum()
+        }
+        try #require(
+            try cluster.ceph("config", "set", "mon", "mon_metrics_addr", "127.0.0.1:\(port)").status == 0)
+        #expect(try get("/metrics", port).contains("ceph_mon_"))
+        try restart()
+        #expect(try get("/", port).contains("<!DOCTYPE html>"))
+
+        try #require(try cluster.ceph("config", "set", "mon", "mon_metrics_addr", "nonsense").status == 0)
+        try waitUntil("the cluster log has the warning") {
+            try cluster.ceph("log", "last").text.contains("mon.a serves no metrics: mon_metrics_addr takes")
+        }
+        #expect(try Program.run("bash", ["-c", "exec 3<> /dev/tcp/127.0.0.1/\(port)"]).status != 0)
+        try restart()
+    }
+
     @Test func `a monitor on all addresses serves its page only as localhost, unless it has --status-page`()
         throws
     {

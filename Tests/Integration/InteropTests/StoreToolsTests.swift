@@ -46,12 +46,21 @@ struct StoreToolsTests {
     @Test(arguments: [
         ["dump-keys"], ["show-versions", "--", "--map-type=osdmap"],
         ["show-versions", "--", "--map-type", "logm"],
-        ["dump-paxos", "--", "--start", "1"], ["dump-paxos", "--", "-s", "3", "-e", "5"],
         ["get", "monmap"], ["get", "osdmap", "--", "--version", "2"], ["get", "mdsmap"], ["get", "mgr"],
         ["get", "crushmap"],
     ])
     func `ceph-monstore-tool's reading commands have the same output`(_ command: [String]) throws {
         #expect(try tool(ours, command).output == monstore(theirs, command).output)
+    }
+
+    @Test(arguments: [["--start", "1"], ["-s", "3", "-e", "5"]])
+    func `dump-paxos has Ceph's output, except for the wrong count in its last line`(_ range: [String]) throws
+    {
+        let expected = try monstore(theirs, ["dump-paxos", "--"] + range).text
+        let count = expected.matches(of: /\n--- \d+ ---\n/).count
+        #expect(
+            try tool(ours, ["dump-paxos", "--"] + range).text
+                == expected.replacing(/dumped \d+ paxos/, with: "dumped \(count) paxos"))
     }
 
     @Test func `Odd prefixes and keys are escaped as Ceph escapes them`() throws {

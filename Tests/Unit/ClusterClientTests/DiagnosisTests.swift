@@ -92,6 +92,15 @@ final class DiagnosisTests {
         #expect(!text.contains("Most likely cause"))
     }
 
+    @Test func `the first lines name each monitor's program, and unknown sizes are listed as not examined`() {
+        let own = #""time":"","release":"tentacle","sync_seconds":0,"build":"1.2.3","store_bytes":5242880"#
+        reply(0, "leader", more: #","version":"18.2.7","diagnosis":{\#(own)}"#)
+        reply(1, "peon", more: #","version":"18.2.4""#)
+        #expect(text.contains(": leader; swift-ceph-mon 1.2.3 as Ceph 18.2.7; store 5 MiB\n"))
+        #expect(text.contains(": peon; ceph-mon 18.2.4\n"))
+        #expect(text.contains("the program of mon.c\n  the store size of mon.b, mon.c\n"))
+    }
+
     @Test func `a cause for one monitor does not hide that the others have no quorum`() {
         stop(2)
         for index in 0..<2 { reply(index, "electing") }

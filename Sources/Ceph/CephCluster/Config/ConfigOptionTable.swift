@@ -93,6 +93,10 @@ public final class ConfigOptionTable: Sendable {
          disk space reserved for compactions and deletions when the disk is nearly full
           The reserve is a file in the data directory. It is created when free space is below \
         mon_data_avail_warn and at most 32 times the size of the reserve.
+        mon_metrics_addr str advanced !runtime @mon
+         HOST:PORT at which the monitor serves Prometheus metrics, probes and its status page
+          An example is 0.0.0.0:9293. The server has no authentication, and is off if the value is empty. A \
+        monitor that cannot listen at the address logs the reason, and runs without the server.
         mon_self_repair bool advanced !runtime @mon =true
          replace a corrupt store with a copy from the other monitors
           The corrupt store is kept in the data directory. Without self-repair, a monitor with a corrupt store exits, \

@@ -102,7 +102,7 @@ package enum StringOption: String, CaseIterable, Sendable {
     case clog_to_monitors, clog_to_syslog, clog_to_syslog_facility, clog_to_syslog_level, crash_dir
     case debug_auth, debug_mon, debug_paxos, enable_experimental_unrecoverable_data_corrupting_features
     case erasure_code_dir, fsid, heartbeat_file, key, keyfile, keyring
-    case mon_rocksdb_options
+    case mon_metrics_addr, mon_rocksdb_options
     case log_file, log_graylog_host, log_stderr_prefix
     case mgr_initial_modules, mon_auth_emergency_allowed_ciphers, mon_cluster_log_file
     case mon_cluster_log_file_level, mon_cluster_log_level, mon_cluster_log_to_graylog

@@ -146,6 +146,8 @@ struct StatusReport: MonitorComponent {
             guard request.session.isAuthenticated else { return }
             pong.object("diagnosis") {
                 monitor.member.dumpDiagnosis(to: &$0)
+                $0.string("build", monitor.build)
+                $0.int("store_bytes", monitor.environment.dataStatistics().storeStats.bytesTotal)
                 $0.strings("unreached", each: "mon", unreachedPeers)
                 if let fault = monitor.fault(of: monitor.name)
                     ?? (monitor.isAtSessionLimit ? .sessionLimit : nil)

@@ -166,7 +166,7 @@ struct ReplacementCheck {
             name: EntityName(.mon, -1), nonce: 0, policies: PolicySet(standard: .losslessClient()))
         let messenger = Messenger(group: loop, configuration: settings, dispatcher: NoPeers())
         try await steps.bind(messenger, to: tried)
-        try await steps.openMetrics(on: loop, anyPort: anyPort) { _ in
+        try await steps.openMetrics(at: steps.requiredMetricsAddress, on: loop, anyPort: anyPort) { _ in
             loop.makeFailedFuture(CancellationError())
         }?.close()
         await messenger.shutdown()

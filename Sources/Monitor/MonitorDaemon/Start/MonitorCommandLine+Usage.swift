@@ -40,6 +40,7 @@ extension MonitorCommandLine {
           -d                       run in the foreground and log only to stderr
           --log-json               write the log as JSON
           --metrics-addr HOST:PORT serve /metrics, /healthz, /readyz and a status page on this address
+                                   (also the option mon_metrics_addr)
           --status-page            serve the status page to other hosts too, not only to this host
 
         store maintenance:

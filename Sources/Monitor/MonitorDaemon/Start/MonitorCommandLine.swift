@@ -43,8 +43,6 @@ package struct MonitorCommandLine: Sendable {
     package var logsToStandardError = false
     /// This monitor's site in a stretch cluster, as `TYPE=BUCKET` pairs.
     package var crushLocation: [String] = []
-    /// `HOST:PORT` of the server for Prometheus and health checks.
-    package var metricsAddress: String?
     /// Whether the metrics server also serves the status page to other hosts.
     package var showsPage = false
     package var logsJSON = false
@@ -113,7 +111,7 @@ package struct MonitorCommandLine: Sendable {
         case "set_crush_location":
             let text = try value()
             crushLocation = text.isEmpty ? [] : try location(text)
-        case "metrics_addr": metricsAddress = try value()
+        case "metrics_addr": options.append(("mon_metrics_addr", try value()))
         case "-m": options.append(("mon_host", try value()))
         case "-K": options.append(("keyfile", try value()))
         case "-r": options.append(("client_mountpoint", try value()))
@@ -201,7 +199,7 @@ package struct MonitorCommandLine: Sendable {
         } else if let option = ConfigOptionTable.negated(by: name) {
             options.append((option.name, "false"))
         } else {
-            let near = Self.nearest(to: name).map { "; did you mean --\($0.withDashes)?" }
+            let near = Self.suggestion(for: name).map { "; \($0)" }
             throw UsageError(
                 "unknown option --\(name.withDashes)\(near ?? " (see swift-ceph-mon --help)")")
         }
@@ -218,9 +216,10 @@ package struct MonitorCommandLine: Sendable {
         "set_crush_location", "status_page",
     ]
 
-    /// The option that was probably meant.
-    private static func nearest(to name: String) -> String? {
-        (switches + ConfigOptionTable.at(.newest).sorted.map(\.name)).nearest(to: name)
+    /// Names the options that were probably meant.
+    private static func suggestion(for name: String) -> String? {
+        let names = switches + ConfigOptionTable.at(.newest).sorted.map(\.name)
+        return names.map { "--\($0.withDashes)" }.suggestion(for: "--\(name.withDashes)", quote: "")
     }
 
     private func location(_ text: String) throws -> [String] {

@@ -1,3 +1,4 @@
+import CephCluster
 import CephEncoding
 import DatabaseReader
 import Glibc
@@ -123,13 +124,23 @@ struct StartSteps {
         }
     }
 
-    /// Listens at `--metrics-addr`, if that is given.
-    func openMetrics(on loop: any EventLoop, anyPort: Bool = false, respond: @escaping WebServer.Responder)
-        async throws -> WebServer?
-    {
-        guard let address = configuration.commandLine.metricsAddress else { return nil }
+    /// The metrics address on the command line; empty if there is none. Only this address can make a start fail: a
+    /// mistake in the cluster's configuration would stop all monitors, and could not be corrected without them.
+    var requiredMetricsAddress: String {
+        let options = configuration.options
+        let isGiven = options.value(of: StringOption.mon_metrics_addr.rawValue, at: .cmdline) != nil
+        return isGiven ? options.string(.mon_metrics_addr) : ""
+    }
+
+    /// Listens at a metrics address, unless it is empty.
+    func openMetrics(
+        at address: String, on loop: any EventLoop, anyPort: Bool = false,
+        respond: @escaping WebServer.Responder
+    ) async throws -> WebServer? {
+        guard !address.isEmpty else { return nil }
+        let name = address == requiredMetricsAddress ? "--metrics-addr" : "mon_metrics_addr"
         guard var endpoint = WebAddress(address) else {
-            throw UsageError("--metrics-addr takes HOST:PORT, such as 127.0.0.1:9293, not \(address)")
+            throw UsageError("\(name) takes HOST:PORT, such as 127.0.0.1:9293, not \(address)")
         }
         if anyPort { endpoint.port = 0 }
         do {
@@ -138,7 +149,7 @@ struct StartSteps {
             let advice =
                 Errno(rawValue: error.errnoCode) == .addressInUse
                 ? "; 'ss -ltnp' shows the process that uses it" : ""
-            throw UsageError("--metrics-addr \(address): \(MonitorDaemon.reason(error))\(advice)")
+            throw UsageError("\(name) \(address): \(MonitorDaemon.reason(error))\(advice)")
         }
     }
 }

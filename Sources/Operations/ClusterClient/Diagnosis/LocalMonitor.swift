@@ -27,6 +27,8 @@ struct LocalMonitor: Sendable {
     /// Whether the store is as mkfs has left it.
     private(set) var isNew = false
     private(set) var key: CryptoKey?
+    /// The size of the store's files; nil if they could not be listed.
+    private(set) var storeBytes: UInt64?
     /// Whether peers reach the monitor at another address than the one that it binds.
     private(set) var isTranslated = false
     /// The faults of the files and the address.
@@ -72,6 +74,7 @@ struct LocalMonitor: Sendable {
         do {
             try findProcess()
             checkLocation()
+            storeBytes = [DatabaseDirectory.size(of: "\(path)/store.db")].first { $0 > 0 }
             try checkFiles(options)
         } catch {
             note(error)

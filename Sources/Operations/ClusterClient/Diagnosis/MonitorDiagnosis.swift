@@ -79,8 +79,8 @@ package struct MonitorDiagnosis: Sendable {
             notes.map { "Note: \($0)" }, ["Not examined:"] + unexamined.map { "  \($0)" },
         ]
         let logged = complaints.map { source, lines in ["Recently in \(source):"] + lines.map { "  \($0)" } }
-        let sections = ([monitorLines] + causes + logged + rules.monitors.map(lastRunLines) + remarks).filter
-        {
+        let first = zip(monitorLines, rules.monitors).map { ([$0] + details(of: $1)).joined(separator: "; ") }
+        let sections = ([first] + causes + logged + rules.monitors.map(lastRunLines) + remarks).filter {
             !$0.isEmpty
         }
         return sections.map { $0.map { Escape.terminal($0.onOneLine) + "\n" }.joined() }.joined(
@@ -96,6 +96,16 @@ package struct MonitorDiagnosis: Sendable {
         rules.monitors.enumerated().map { index, monitor in
             "\(monitor.name.map { "mon.\($0) " } ?? "")\(monitor.addresses.first?.description ?? "-"): \(state(of: index))"
         }
+    }
+
+    /// The program, its version and the store's size, as far as they are known.
+    private func details(of monitor: ObservedMonitor) -> [String] {
+        let report = monitor.report
+        let versions =
+            report.program == "ceph-mon"
+            ? [report.cephVersion] : [report.build, report.cephVersion.map { "as Ceph \($0)" }]
+        let program = report.program.map { ([$0] + versions.compactMap(\.self)).joined(separator: " ") }
+        return [program, monitor.storeBytes.map { "store \(CephUnits.bytes($0))" }].compactMap(\.self)
     }
 
     private func lastRunLines(of monitor: ObservedMonitor) -> [String] {
@@ -166,6 +176,8 @@ package struct MonitorDiagnosis: Sendable {
         }
         parts += part("the clock", "") { $0.report.clockOffset == nil }
         parts += part("the release", "") { $0.report.release == nil }
+        parts += part("the program", "") { $0.report.program == nil }
+        parts += part("the store size", "") { $0.storeBytes == nil }
         parts += part("the disk's speed", "") { $0.report.syncTime(since: $0.earlier) == nil }
         return parts + ["the stores of running monitors, and connections to this host"]
     }
@@ -185,6 +197,7 @@ extension MonitorDiagnosis: CephDumpable {
                         $0.bool("in_quorum", cluster.isInQuorum(monitor))
                     }
                     $0.bool("authenticated", monitor.report.isAuthenticated)
+                    dumpDetails(of: monitor, to: &$0)
                     $0.array("last_run") { list in
                         for run in monitor.local?.lastRuns ?? [] { list.dump("log", run) }
                     }
@@ -205,6 +218,21 @@ extension MonitorDiagnosis: CephDumpable {
         formatter.string("client", clientState)
         formatter.strings("notes", each: "note", notes)
         formatter.strings("not_examined", each: "part", unexamined)
+    }
+
+    private func dumpDetails(of monitor: ObservedMonitor, to formatter: inout CephFormatter) {
+        let report = monitor.report
+        let texts = [
+            ("program", report.program), ("build", report.build), ("ceph_version", report.cephVersion),
+        ]
+        for (name, text) in texts {
+            if let text { formatter.string(name, text) } else { formatter.null(name) }
+        }
+        if let bytes = monitor.storeBytes {
+            formatter.int("store_bytes", bytes)
+        } else {
+            formatter.null("store_bytes")
+        }
     }
 
     private var clientState: String {

@@ -17,6 +17,13 @@ struct MonitorReport: Sendable {
 
     private(set) var fault: QuorumFault?
     private(set) var release: CephRelease?
+    /// The Ceph version that the monitor reports, such as `18.2.7`.
+    private(set) var cephVersion: String?
+    /// The version and commit of swift-ceph-mon; nil for ceph-mon.
+    private(set) var build: String?
+    /// ceph-mon does not report this size.
+    private(set) var storeBytes: UInt64?
+    private var hasDiagnosis = false
     /// The possible differences from this host's clock, in seconds.
     private(set) var clockOffset: ClosedRange<Double>?
     private(set) var received: (bytes: Double, at: Double)?
@@ -35,11 +42,12 @@ struct MonitorReport: Sendable {
         struct Diagnosis: Decodable {
             let time: String, release: String, syncSeconds: Double
             let fault: String?, unreached: Set<String>?
+            let build: String?, storeBytes: UInt64?
         }
         struct Operation: Decodable { let initiatedAt: String, age: Double }
         let monStatus: MonitorStatus?
         let diagnosis: Diagnosis?
-        let release: String?
+        let release: String?, version: String?
         let ops: [Operation]?
     }
 
@@ -49,6 +57,12 @@ struct MonitorReport: Sendable {
         struct Peer: Decodable { let peerRank: Int, peerAlive: Bool }
         let rank: Int
         let reports: [Report]
+    }
+
+    /// `swift-ceph-mon` or `ceph-mon`; nil unless the monitor has replied to an authenticated request.
+    var program: String? {
+        if hasDiagnosis { return "swift-ceph-mon" }
+        return cephVersion == nil ? nil : "ceph-mon"
     }
 
     /// The members from which the monitor gets no answer.
@@ -69,7 +83,11 @@ struct MonitorReport: Sendable {
         status = status ?? reply.monStatus
         guard isAuthenticated else { return }
         release = release ?? (reply.diagnosis?.release ?? reply.release).flatMap { CephRelease(name: $0) }
+        cephVersion = cephVersion ?? reply.version
         if let own = reply.diagnosis {
+            hasDiagnosis = true
+            build = own.build
+            storeBytes = own.storeBytes
             (fault, latestSync) = (own.fault.flatMap(QuorumFault.init), own.syncSeconds)
             unansweredProbes = own.unreached
         }

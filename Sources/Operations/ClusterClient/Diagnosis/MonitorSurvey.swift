@@ -22,6 +22,8 @@ struct ObservedMonitor: Sendable {
         name.map { "mon.\($0)" } ?? "the monitor at \(addresses.first?.socket.description ?? "-")"
     }
 
+    var storeBytes: UInt64? { local?.storeBytes ?? report.storeBytes }
+
     var isAtThisHost: Bool { addresses.contains { PortProbe($0).isLocal } }
     /// Whether the monitor has seen no election between the two looks.
     var isInSameElectionEpoch: Bool { earlier.status?.electionEpoch == report.status?.electionEpoch }

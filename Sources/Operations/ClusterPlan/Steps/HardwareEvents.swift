@@ -42,8 +42,8 @@ struct HardwareEvents {
         }
         let buckets = crush.existingBuckets.filter { $0.type == type && !crush.isShadow($0.id) }
         guard let bucket = buckets.first(where: { crush.itemNames[$0.id] == target.name }) else {
-            let similar = buckets.compactMap { crush.itemNames[$0.id] }.nearest(to: target.name)
-            let advice = similar.map { "did you mean '\($0)'?" } ?? "'osd tree' lists them"
+            let similar = buckets.compactMap { crush.itemNames[$0.id] }.suggestion(for: target.name)
+            let advice = similar ?? "'osd tree' lists them"
             throw PlanError(usage: "\(context): no such \(target.type); \(advice)")
         }
         let osds = crush.devices(below: bucket.id).filter(map.exists)

@@ -13,8 +13,15 @@ struct Get: ParsableCommand {
         commandName: "get",
         abstract: "Prints a map (monmap, osdmap, mdsmap, mgr, crushmap, pgmap) or the value of a key.",
         usage: """
-            monstore-tool PATH get MAP [--version N] [--out FILE] [--readable | -f json]
-            monstore-tool PATH get PREFIX KEY [out FILE]
+            monstore-tool PATH get MAP [--version N] [--out FILE] [--readable | --decode | -f json]
+            monstore-tool PATH get PREFIX KEY [--decode] [out FILE]
+            monstore-tool PATH get PREFIX/KEY [--decode] [out FILE]
+            """,
+        discussion: """
+            monstore-tool PATH get osdmap --version 12 --readable   the full map
+            monstore-tool PATH get osdmap/12 --decode               the changes of epoch 12
+
+            'dump-keys' lists the keys, and 'dump-paxos osdmap/12' shows the Paxos version that wrote one.
             """)
 
     @OptionGroup var store: StoreArgument
@@ -24,16 +31,22 @@ struct Get: ParsableCommand {
     var version: UInt64?
     @Option(name: .shortAndLong, help: "file to write to (default: standard output)")
     var out: String?
+    @Flag(help: "show the value as a decoded record, as 'dump --decode' does") var decode = false
     @Flag(
         name: .shortAndLong,
         help: "print the map as text, as Ceph's tools do, or the key's value as a decoded record")
     var readable = false
     @OptionGroup var format: FormatOption
 
+    /// Whether the arguments end with `out FILE`.
+    private var hasOutWords: Bool { words.count > 2 && words[words.count - 2] == "out" }
+    private var mapStyle: CephFormatter.Style? { format.style ?? (decode ? .jsonPretty : nil) }
+
     func validate() throws {
         switch words.count {
         case 1, 2: break
-        case 4 where words[2] == "out": break
+        case 3 where hasOutWords && words[0].contains("/"): break
+        case 4 where hasOutWords: break
         case 3 where words[2] == "out": throw ValidationError("output path not specified")
         default: throw ValidationError("unrecognized subcmd '\(words.dropFirst(2).first ?? "")'")
         }
@@ -44,13 +57,34 @@ struct Get: ParsableCommand {
 
     func run() throws {
         let reader = try store.openForReading()
-        if words.count == 1 {
-            try getMap(words[0], from: reader)
-        } else {
-            try getKey(
-                try URLEscape.unescape(words[0]), try URLEscape.unescape(words[1]),
-                out: words.count == 4 ? words[3] : out, from: reader)
+        let names = words.dropLast(hasOutWords ? 2 : 0)
+        let selection = try KeySelection(prefix: names.first, key: names.dropFirst().first, in: reader)
+        guard let key = selection.single else { return try getMap(words[0], from: reader) }
+        guard version == nil else {
+            throw ValidationError("--version selects a version of a map, and cannot be combined with a key")
         }
+        if decode, let style = format.style {
+            try dump(selection, from: reader, style)
+        } else {
+            try getKey(key.prefix, key.key, out: hasOutWords ? words.last : out, from: reader)
+        }
+    }
+
+    /// Writes a key as one element of the list of `dump --decode`.
+    private func dump(
+        _ selection: KeySelection, from reader: any KeyValueReader, _ style: CephFormatter.Style
+    )
+        throws
+    {
+        let listing = KeyListing(reader: reader, selection: selection, fields: [.value, .record])
+        let isFound = try selection.forEach(in: reader) { prefix, key, value in
+            var output = try Output(path: hasOutWords ? words.last : out)
+            try FormatOption.write(style, to: &output) { formatter in
+                formatter.object("key") { listing.dump(prefix, key, value, to: &$0) }
+            }
+            try output.finish()
+        }
+        if !isFound { try selection.reportEmpty(selection.explainAbsence(in: reader)) }
     }
 
     private func getMap(_ name: String, from reader: any KeyValueReader) throws {
@@ -80,7 +114,7 @@ struct Get: ParsableCommand {
                 "no PG statistics\(version.map { " of version \($0)" } ?? "") in the store")
         }
         // Ceph's tool writes a pgmap version as it is stored: a list of the reports that changed.
-        guard isDigest || readable || format.style != nil else {
+        guard isDigest || readable || mapStyle != nil else {
             return try write("pgmap", version: version ?? newest, value)
         }
         guard isDigest || version ?? newest == newest else {
@@ -89,25 +123,25 @@ struct Get: ParsableCommand {
         }
         let record: any CephRecord =
             try isDigest ? MgrStat.decode(from: value).digest : PGMap(storedIn: PGMapSource(reader: reader))
-        guard readable || format.style != nil else {
+        guard readable || mapStyle != nil else {
             return try write("pgmap", version: version ?? newest, record.encoded(level: store.level))
         }
         var output = try Output(path: out)
         try output.write(
-            CephFormatter.format(record, as: format.style ?? .jsonPretty, named: "pgmap", level: store.level))
+            CephFormatter.format(record, as: mapStyle ?? .jsonPretty, named: "pgmap", level: store.level))
         try output.finish()
     }
 
     private func write(_ name: String, version: UInt64, _ value: ByteBuffer) throws {
-        guard out != nil || readable || format.style != nil || !StandardStream.output.isTerminal else {
+        guard out != nil || readable || mapStyle != nil || !StandardStream.output.isTerminal else {
             throw ToolError(
                 status: 64,
                 description: "will not write the binary \(name) to a terminal; use --readable or --out FILE")
         }
         var output = try Output(path: out)
-        if readable || format.style != nil {
+        if readable || mapStyle != nil {
             try MapText(name: name, value: value, level: store.level).write(
-                format.style, to: &output)
+                mapStyle, to: &output)
         } else {
             let bytes =
                 name == "crushmap"
@@ -136,7 +170,7 @@ struct Get: ParsableCommand {
             }
         } else {
             try output.line("\(KeyName(prefix, key))\(value == nil ? " does not exist" : "")")
-            if out == nil || readable, let value {
+            if out == nil || readable || decode, let value {
                 try value.withUnsafeReadableBytes { try write($0, of: StoreKey(prefix, key), to: &output) }
             }
         }
@@ -150,8 +184,8 @@ struct Get: ParsableCommand {
     }
 
     private func write(_ value: UnsafeRawBufferPointer, of key: StoreKey, to output: inout Output) throws {
-        if readable, try DecodedValue.write(value, of: key, to: &output) { return }
-        if readable, !DecodedValue.isKnown(key) {
+        if readable || decode, try DecodedValue.write(value, of: key, to: &output) { return }
+        if readable || decode, !DecodedValue.isKnown(key) {
             Terminal.note(
                 "no record type is known for \(KeyName(key.prefix, key.key)), so its bytes are shown")
         }

@@ -7,26 +7,20 @@ import NIOCore
 /// `dump-keys`: prints one `prefix / key` line for each key.
 struct DumpKeys: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "dump-keys", abstract: "Lists all keys as 'prefix / key'.")
+        commandName: "dump-keys", abstract: "Lists keys as 'prefix / key'.",
+        discussion: """
+            monstore-tool PATH dump-keys
+            monstore-tool PATH dump-keys osdmap
+
+            'dump' adds the values, and 'dump-paxos' shows the transactions that wrote them.
+            """)
 
     @OptionGroup var store: StoreArgument
+    @OptionGroup var selection: KeySelectionArguments
     @OptionGroup var format: FormatOption
 
     func run() throws {
-        let reader = try store.openForReading()
-        var output = Output()
-        if let style = format.style {
-            try KeyListing(reader, prefix: nil, fields: []).write(style, to: &output)
-        } else {
-            try reader.forEach { prefix, key, _ in
-                try output.write(prefix)
-                try output.write(" / ")
-                try output.write(key)
-                try output.write("\n")
-                return true
-            }
-        }
-        try output.finish()
+        try KeyListing.print(store, selection, fields: .unescaped, format)
     }
 }
 
@@ -36,11 +30,11 @@ struct List: ParsableCommand {
         commandName: "list", abstract: "Lists all keys, or those with one prefix, URL-escaped.")
 
     @OptionGroup var store: StoreArgument
-    @Argument(help: "list only the keys with this prefix") var prefix: String?
+    @OptionGroup var selection: KeySelectionArguments
     @OptionGroup var format: FormatOption
 
     func run() throws {
-        try KeyListing.print(store, prefix: prefix, fields: [], format)
+        try KeyListing.print(store, selection, fields: [], format)
     }
 }
 
@@ -50,26 +44,33 @@ struct ListCRC: ParsableCommand {
         commandName: "list-crc", abstract: "Lists keys with a checksum of prefix, key and value.")
 
     @OptionGroup var store: StoreArgument
-    @Argument(help: "list only the keys with this prefix") var prefix: String?
+    @OptionGroup var selection: KeySelectionArguments
     @OptionGroup var format: FormatOption
 
     func run() throws {
-        try KeyListing.print(store, prefix: prefix, fields: .crc, format)
+        try KeyListing.print(store, selection, fields: .crc, format)
     }
 }
 
 /// `dump`: as `list`, with each value in hexadecimal after its key.
 struct Dump: ParsableCommand {
     static let configuration = CommandConfiguration(
-        commandName: "dump", abstract: "Lists keys with a hex dump of each value.")
+        commandName: "dump", abstract: "Lists keys with their values, as a hex dump or decoded.",
+        discussion: """
+            monstore-tool PATH dump monmap --decode
+            monstore-tool PATH dump osdmap/12 --decode        the changes of epoch 12
+            monstore-tool PATH dump osdmap/full_12 --decode   the full map
+
+            'dump-paxos osdmap/12' shows the Paxos version that wrote a key.
+            """)
 
     @OptionGroup var store: StoreArgument
-    @Argument(help: "list only the keys with this prefix") var prefix: String?
+    @OptionGroup var selection: KeySelectionArguments
     @Flag(help: "show each value of a known type as a decoded record") var decode = false
     @OptionGroup var format: FormatOption
 
     func run() throws {
-        try KeyListing.print(store, prefix: prefix, fields: decode ? [.value, .record] : .value, format)
+        try KeyListing.print(store, selection, fields: decode ? [.value, .record] : .value, format)
     }
 }
 
@@ -85,7 +86,8 @@ struct StoreCRC: ParsableCommand {
 
     func run() throws {
         var listing = try Output(path: out)
-        let crc = try KeyListing(try store.openForReading(), prefix: nil, fields: .crc).write(to: &listing)
+        var keys = KeyListing(reader: try store.openForReading(), selection: .all, fields: .crc)
+        let crc = try keys.write(to: &listing)
         try listing.finish()
         var output = Output()
         if let style = format.style {
@@ -110,23 +112,22 @@ struct KeyListing {
         static let value = Fields(rawValue: 2)
         /// The decoded value. In plain text it replaces the hex dump.
         static let record = Fields(rawValue: 4)
+        /// Plain text has the names as ceph-monstore-tool prints them, `prefix / key`.
+        static let unescaped = Fields(rawValue: 8)
     }
 
     let reader: any KeyValueReader
-    let prefix: String?
+    let selection: KeySelection
     let fields: Fields
+    /// Whether any key has been written.
+    var hasKeys = false
 
-    /// - Parameter prefix: nil or empty for all.
-    init(_ reader: any KeyValueReader, prefix: String?, fields: Fields) {
-        self.reader = reader
-        self.prefix = prefix.flatMap { $0.isEmpty ? nil : $0 }
-        self.fields = fields
-    }
-
-    static func print(_ store: StoreArgument, prefix: String?, fields: Fields, _ format: FormatOption) throws
-    {
-        let prefix = try prefix.map(URLEscape.unescape)
-        let listing = KeyListing(try store.openForReading(), prefix: prefix, fields: fields)
+    static func print(
+        _ store: StoreArgument, _ arguments: KeySelectionArguments, fields: Fields, _ format: FormatOption
+    ) throws {
+        let reader = try store.openForReading()
+        let selection = try arguments.resolved(in: reader)
+        var listing = KeyListing(reader: reader, selection: selection, fields: fields)
         var output = Output()
         if let style = format.style {
             try listing.write(style, to: &output)
@@ -134,16 +135,15 @@ struct KeyListing {
             _ = try listing.write(to: &output)
         }
         try output.finish()
+        if !listing.hasKeys { try selection.reportEmpty(selection.explainAbsence(in: reader)) }
     }
 
-    /// Writes the list as ceph-kvstore-tool does.
+    /// Writes the list as Ceph's tools do.
     /// - Returns: the checksum over everything that was listed.
-    func write(to output: inout Output) throws -> UInt32 {
+    mutating func write(to output: inout Output) throws -> UInt32 {
         var total = UInt32.max
-        try reader.forEach(prefix: prefix) { prefix, key, value in
-            try URLEscape.escape(prefix, into: &output)
-            output.write(byte: UInt8(ascii: "\t"))
-            try URLEscape.escape(key, into: &output)
+        hasKeys = try selection.forEach(in: reader) { prefix, key, value in
+            try writeName(prefix, key, to: &output)
             if fields.contains(.crc) {
                 total = Self.crc(prefix, key, value, seed: total)
                 try output.write("\t\(Self.crc(prefix, key, value, seed: 0))")
@@ -157,34 +157,51 @@ struct KeyListing {
                 try HexDump.write(value, to: &output)
                 try output.write("\n")
             }
-            return true
         }
         return total
     }
 
-    func write(_ style: CephFormatter.Style, to output: inout Output) throws {
+    private func writeName(
+        _ prefix: UnsafeRawBufferPointer, _ key: UnsafeRawBufferPointer, to output: inout Output
+    ) throws {
+        if fields.contains(.unescaped) {
+            try output.write(prefix)
+            try output.write(" / ")
+            try output.write(key)
+        } else {
+            try URLEscape.escape(prefix, into: &output)
+            output.write(byte: UInt8(ascii: "\t"))
+            try URLEscape.escape(key, into: &output)
+        }
+    }
+
+    mutating func write(_ style: CephFormatter.Style, to output: inout Output) throws {
         var formatter = CephFormatter.strict(style)
         // The output is streamed, because the list may be larger than memory.
         try formatter.array("keys") { list in
-            try reader.forEach(prefix: prefix) { prefix, key, value in
-                list.object("key") { item in
-                    item.string("prefix", String(cephBytes: prefix))
-                    item.string("key", String(cephBytes: key))
-                    item.int("size", value.count)
-                    if fields.contains(.crc) { item.int("crc", Self.crc(prefix, key, value, seed: 0)) }
-                    let name = StoreKey(String(cephBytes: prefix), String(cephBytes: key))
-                    if fields.contains(.record), DecodedValue.isKnown(name) {
-                        DecodedValue.dump(ByteBuffer(bytes: value), of: name, to: &item)
-                    } else if fields.contains(.value) {
-                        item.string("value", Hexadecimal.string(value))
-                    }
-                }
+            hasKeys = try selection.forEach(in: reader) { prefix, key, value in
+                list.object("key") { dump(prefix, key, value, to: &$0) }
                 try output.write(list.drain())
-                return true
             }
         }
         try output.write(formatter.drain())
         if style != .jsonPretty { try output.line("") }
+    }
+
+    func dump(
+        _ prefix: UnsafeRawBufferPointer, _ key: UnsafeRawBufferPointer, _ value: UnsafeRawBufferPointer,
+        to item: inout CephFormatter
+    ) {
+        let name = StoreKey(String(cephBytes: prefix), String(cephBytes: key))
+        item.string("prefix", name.prefix)
+        item.string("key", name.key)
+        item.int("size", value.count)
+        if fields.contains(.crc) { item.int("crc", Self.crc(prefix, key, value, seed: 0)) }
+        if fields.contains(.record), DecodedValue.isKnown(name) {
+            DecodedValue.dump(ByteBuffer(bytes: value), of: name, to: &item)
+        } else if fields.contains(.value) {
+            item.string("value", Hexadecimal.string(value))
+        }
     }
 
     private static func crc(

@@ -1,58 +1,21 @@
 import ArgumentParser
-import Monitor
+import CephCommands
 
 /// `completion bash|zsh|fish`
 struct Completion: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "completion", abstract: "Prints a shell completion script.",
-        discussion: """
-            bash: source <(monstore-tool completion bash)
-            zsh:  source <(monstore-tool completion zsh), after compinit
-            fish: monstore-tool completion fish | source
-            """)
+        discussion: ShellCompletion.instructions(for: "monstore-tool"))
 
-    enum Shell: String, ExpressibleByArgument, CaseIterable { case bash, zsh, fish }
-
-    @Argument(help: "bash, zsh or fish") var shell: Shell
+    @Argument(help: "bash, zsh or fish") var shell: String
 
     func run() throws {
-        var output = Output()
-        try output.write(Self.script(for: shell))
-        try output.finish()
-    }
-
-    /// Returns a script that gets candidates from `complete`, and falls back to file names.
-    private static func script(for shell: Shell) -> String {
-        switch shell {
-        case .bash:
-            """
-            _monstore_tool() {
-                mapfile -t COMPREPLY < <(monstore-tool complete "${COMP_WORDS[@]:1:COMP_CWORD}" 2> /dev/null)
-                [[ ${#COMPREPLY[@]} -gt 0 ]] || compopt -o default
-            }
-            complete -F _monstore_tool monstore-tool
-
-            """
-        case .zsh:
-            """
-            _monstore_tool() {
-                local -a found
-                found=("${(@f)$(monstore-tool complete "${(@)words[2,CURRENT]}" 2> /dev/null)}")
-                if [[ -n ${found[1]} ]]; then compadd -a found; else _files; fi
-            }
-            compdef _monstore_tool monstore-tool
-
-            """
-        case .fish:
-            """
-            function __monstore_tool
-                set -l words (commandline -opc) (commandline -ct)
-                monstore-tool complete $words[2..] 2> /dev/null
-            end
-            complete -c monstore-tool -a '(__monstore_tool)'
-
-            """
+        guard let known = ShellCompletion(rawValue: shell) else {
+            throw ValidationError("unknown shell '\(shell)': expected bash, zsh or fish")
         }
+        var output = Output()
+        try output.write(known.script(for: "monstore-tool"))
+        try output.finish()
     }
 }
 

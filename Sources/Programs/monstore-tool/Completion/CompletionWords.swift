@@ -1,4 +1,5 @@
 import ArgumentParser
+import CephCommands
 import FoundationEssentials
 import Monitor
 import MonitorStore
@@ -12,7 +13,7 @@ struct CompletionWords {
     /// The commands whose first argument is a key prefix.
     private static let takesPrefix: Set = [
         "list", "list-crc", "dump", "exists", "get", "crc", "get-size", "set", "rm", "rm-prefix",
-        "compact-prefix", "compact-range",
+        "compact-prefix", "compact-range", "dump-keys", "dump-paxos",
     ]
 
     private let words: [String]
@@ -53,8 +54,7 @@ struct CompletionWords {
     private func options(of name: String) -> [String] {
         let commands = MonstoreTool.configuration.groupedSubcommands.flatMap(\.subcommands)
         guard let command = commands.first(where: { $0._commandName == name }) else { return [] }
-        let found = command.helpMessage(columns: 200).matches(of: /(?m)^ +(?:-\w, )?(--[a-z][a-z-]*)/)
-        return found.map { String($0.output.1) }
+        return ShellCompletion.options(inHelp: command.helpMessage(columns: 200))
     }
 
     /// Returns the possible next words of the monitor's read-only commands.
@@ -68,18 +68,8 @@ struct CompletionWords {
         return Set(following).sorted()
     }
 
-    /// Returns the store's prefixes. It seeks past each one, because a store can be large.
     private func prefixes(of path: String) -> [String] {
-        guard let database = try? MonitorDirectory(path: path).database,
-            let cursor = try? SnapshotStore(path: database).makeCursor()
-        else { return [] }
-        var found: [String] = []
-        try? cursor.seekToFirst()
-        while cursor.isValid, found.count < 100 {
-            let prefix = Array(cursor.rawKey.prefix { $0 != 0 })
-            found.append(URLEscape.escape(String(cephBytes: prefix)))
-            guard (try? cursor.seek(prefix + [1])) != nil else { break }
-        }
-        return found
+        let found = try? SnapshotStore(path: MonitorDirectory(path: path).database).prefixes()
+        return (found ?? []).map(URLEscape.escape)
     }
 }

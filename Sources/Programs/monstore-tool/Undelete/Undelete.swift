@@ -119,7 +119,7 @@ struct Undelete: ParsableCommand {
                 status: 64, description: "invalid object type '\(what[0])': expected one of \(kinds)")
         }
         let near =
-            lost.all.map(\.title).filter { $0 != name }.nearest(to: name).map { "; did you mean '\($0)'?" }
+            lost.all.map(\.title).filter { $0 != name }.suggestion(for: name).map { "; \($0)" }
             ?? ""
         noteOtherChanges(lost.otherChanges.filter { what.count < 2 || $0.contains(what[1]) })
         guard let from else {

@@ -25,6 +25,13 @@ import Testing
         #expect(error?.status == complaint)
     }
 
+    @Test func `All choices that are equally near are suggested`() {
+        let error = #expect(throws: CommandError.self) {
+            try CommandRegistry.ofMonitor[.newest].match(["osd", "set", "nout"])
+        }
+        #expect(error?.status.contains("did you mean 'noout' or 'noup'?") == true)
+    }
+
     @Test func `The edit distance counts differing letters`() {
         #expect("".editDistance(to: "abc") == 3 && "abc".editDistance(to: "") == 3)
         #expect("status".editDistance(to: "statsu") == 2 && "tree".editDistance(to: "tree") == 0)
