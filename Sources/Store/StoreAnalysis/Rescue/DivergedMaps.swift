@@ -11,14 +11,6 @@ package struct SeenMap: Sendable {
     package init(osd: Int32, map: OSDMap) { (self.osd, self.map) = (osd, map) }
 }
 
-/// Two pools to which two histories gave the same id. OSDs take their PGs for replicas of each other.
-struct PoolClash: Hashable {
-    let id: Int64
-    /// The name of the pool that the new map has.
-    let kept: String
-    let dropped: String
-}
-
 /// Two histories of one cluster: OSDs know maps that the recovered monitors never had.
 ///
 /// An OSD deletes the PGs of every pool that the next map lacks. The next map therefore has the pools of both
@@ -29,7 +21,6 @@ struct DivergedMaps {
     let base: OSDMap
     /// The pools that the newest store does not know.
     let returned: [String]
-    let clashes: [PoolClash]
 
     /// Nil if the OSDs' maps are of the same history.
     /// - Parameters:
@@ -44,19 +35,11 @@ struct DivergedMaps {
         let known = apart + [newest] + others
         self.base = base
         var joined = base
-        var clashes: Set<PoolClash> = []
         for map in known {
-            for (number, pool) in map.pools {
-                let name = map.poolNames[number] ?? "\(number)"
-                if let mine = joined.pools[number] {
-                    guard mine.createTime != pool.createTime else { continue }
-                    clashes.insert(
-                        PoolClash(id: number, kept: joined.poolNames[number] ?? "\(number)", dropped: name))
-                } else {
-                    // A pool that one history removed is restored, because OSDs of the other may have its only data.
-                    joined.pools[number] = pool
-                    joined.poolNames[number] = Self.free(name, number, in: joined)
-                }
+            // A pool that one history removed is restored, because OSDs of the other may have its only data.
+            for (number, pool) in map.pools where !joined.pools.contains(number) {
+                joined.pools[number] = pool
+                joined.poolNames[number] = Self.free(map.poolNames[number] ?? "\(number)", number, in: joined)
             }
         }
         joined.poolMax = (known + seen).map(\.poolMax).max() ?? base.poolMax
@@ -64,7 +47,6 @@ struct DivergedMaps {
         joined.epoch = (known.map(\.epoch).max() ?? base.epoch) &+ 1
         joined.crc = nil
         self.joined = joined
-        self.clashes = clashes.sorted { ($0.id, $0.dropped) < ($1.id, $1.dropped) }
         returned = joined.pools.keys.filter { !newest.pools.contains($0) }.map {
             joined.poolNames[$0] ?? "\($0)"
         }

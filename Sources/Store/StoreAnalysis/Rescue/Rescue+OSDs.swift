@@ -1,5 +1,6 @@
 import CephCluster
 import CephCommon
+import CephPlacement
 import MonitorStore
 
 // Tracks which OSDs' maps were collected, and which OSDs need a dm-crypt key.
@@ -12,11 +13,22 @@ extension Rescue {
                 .joined().compactMap { $0.type == .osd ? Int32($0.id) : nil })
     }
 
-    /// OSDs that were up in the newest map, and whose own maps are not among the inputs. They may have seen later
+    /// The newest osdmaps of the stores on the other sides.
+    private var rivalMaps: [OSDMap] { inputs.leftOut.compactMap(\.newestOSDMap) }
+
+    /// OSDs that were up in the newest map of any side, and whose own maps are not among the inputs. They may have seen other
     /// maps, with pools that this store does not know.
     package var unreadOSDs: [Int32] {
         let read = readOSDs
-        return osdMap.osdNumbers.filter { osdMap.isUp($0) && !read.contains($0) }
+        let maps = [osdMap] + rivalMaps
+        return osdMap.osdNumbers.filter { osd in
+            osdMap.exists(osd) && !read.contains(osd) && maps.contains { $0.isUp(osd) }
+        }
+    }
+
+    package var poolClashes: [PoolClash] {
+        let chosen = (inputs.old + inputs.maps).compactMap(\.newestOSDMap)
+        return PoolClash.all(in: osdMap, stored: chosen + rivalMaps, seen: inputs.seen + inputs.otherOSDs)
     }
 
     /// The hosts of ``unreadOSDs``, as far as old stores record them.

@@ -95,8 +95,9 @@ extension Rescue {
 
     /// Reports histories that diverged after an earlier rescue from an old store.
     private var divergedMaps: [RescueLoss] {
-        guard let diverged = osdMaps.diverged else { return [] }
-        var losses = [
+        let clashes = poolClashes.map(\.loss)
+        guard let diverged = osdMaps.diverged else { return clashes }
+        return clashes + [
             RescueLoss(
                 what: "changes to OSDs and pools in the other history of the osdmap",
                 meaning:
@@ -105,16 +106,6 @@ extension Rescue {
                     + (diverged.returned.isEmpty
                         ? "" : "; restored pools: \(diverged.returned.joined(separator: ", "))"))
         ]
-        losses += diverged.clashes.map { clash in
-            RescueLoss(
-                what: "pool \(clash.dropped) of the other history, and perhaps objects of pool \(clash.kept)",
-                meaning:
-                    "two pools had the same id, \(clash.id), so OSDs would mix their PGs and DELETE objects of both. Before you "
-                    + "start an OSD that has run in the other history, save and remove each of its PGs \(clash.id).* with "
-                    + "`ceph-objectstore-tool --data-path OSD_DIRECTORY --op export-remove --pgid PG --file FILE`"
-            )
-        }
-        return losses
     }
 
     private static let adviceOnOpenDisks =
