@@ -74,7 +74,7 @@ struct LogContents {
             try file.forEachRecord { try replay.apply($0, at: $1) }
         } catch let error as DatabaseReaderError {
             hole = try LogHole(causing: error, in: file, named: log.name, after: replay.lastSequence)
-            guard hole?.isInPadding == true else { throw error }
+            guard hole?.isOldPadding == true else { throw error }
         }
         return Part(
             name: log.file.displayName, size: size, firstSequence: replay.firstSequence,

@@ -10,9 +10,9 @@ package struct LogHole: Sendable {
     package let intactSize: Int
     /// The sequence number of the last change before the hole; nil if this log has none.
     package let lastSequence: UInt64?
-    /// Whether the hole is in the last block of a padded log, where records replace zeros. Such a hole ends the log, as a
-    /// torn record does, and both engines agree.
-    package let isInPadding: Bool
+    /// Whether the hole is padding that a write has not replaced yet: it is in the last block of a padded log, and begins where
+    /// a record ends, within a sector that is otherwise intact. A bad sector leaves no such hole, so it ends the log.
+    package let isOldPadding: Bool
 
     /// Examines a database's newest log that is not empty.
     /// - Returns: nil if the log is intact, or is corrupt in another way.
@@ -48,7 +48,16 @@ package struct LogHole: Sendable {
         self.number = number
         self.lastSequence = lastSequence
         intactSize = log.consumed
-        isInPadding = log.limit.isMultiple(of: LogFile.blockSize) && offset >= log.limit - LogFile.blockSize
+        isOldPadding = try Self.isOldPadding(at: offset, in: log)
+    }
+
+    private static func isOldPadding(at offset: Int, in log: LogFile) throws -> Bool {
+        let isInPaddedBlock =
+            log.limit.isMultiple(of: LogFile.blockSize) && offset >= log.limit - LogFile.blockSize
+        guard isInPaddedBlock, !offset.isMultiple(of: sectorSize) else { return false }
+        var restOfSector = [UInt8](repeating: 0, count: sectorSize - offset % sectorSize)
+        try log.file.read(into: &restOfSector, count: restOfSector.count, at: offset)
+        return restOfSector.allSatisfy { $0 == 0 }
     }
 
     /// Whether the piece at `offset` overlaps a sector of zeros, or begins with the end of one. Zeros after the piece

@@ -132,14 +132,9 @@ extension StoreChecker {
                 let advice =
                     "start the monitor while the others have a quorum, and it copies their store; "
                     + "to accept the loss instead, remove \(SyncedWrites.fileName)"
-                return Finding(.error, SyncedWrites.fileName, loss, fix: .advice(advice))
-            }
-            if synced == nil, let hole = files.hole {
+                // The records after a hole can still be read.
                 return Finding(
-                    .warning, Self.database,
-                    "\(hole.name) ends with an incomplete write at byte \(hole.intactSize), as after a power loss or in a copy of a "
-                        + "running monitor; if a bad sector is the cause instead, the last commits are lost",
-                    fix: .advice("start the monitor, or accept the doubt with `monstore-tool PATH repair`"))
+                    .error, SyncedWrites.fileName, loss, fix: files.hole == nil ? .advice(advice) : .salvage)
             }
             if files.hasOnlyObsoleteLogs {
                 return Finding(

@@ -62,13 +62,12 @@ struct PaddedLogTests {
                 log[range] = written[range]
             }
             try store.replaceLog(with: log)
-            #expect(try store.checkFindings() == [], "sectors \(String(subset, radix: 2))")
             #expect(try store.sequenceAtStart() ?? 0 >= 1, "sectors \(String(subset, radix: 2))")
         }
     }
 
     @Test(arguments: StoreEngine.allCases)
-    func `a copy that a write has overtaken gets a warning, and starts`(engine: StoreEngine) throws {
+    func `a copy that a write has overtaken is an intact earlier state`(engine: StoreEngine) throws {
         let store = try PaddedStore(engine)
         try store.write(bytes: 700)
         let before = try store.log()
@@ -76,10 +75,26 @@ struct PaddedLogTests {
         let after = try store.log()
         store.close()
         try store.replaceLog(with: before.prefix(1024) + after.dropFirst(1024))
-        #expect(try store.checkFindings() == [.error])
+        #expect(try store.checkFindings() == [.salvage])
         try store.forgetSyncedWrites()
-        #expect(try store.checkFindings() == [.warning])
+        #expect(try store.checkFindings() == [])
         #expect(try store.sequenceAtStart() == 1)
+    }
+
+    @Test(arguments: StoreEngine.allCases)
+    func `a zeroed sector before the padding is corruption, also in a copy`(engine: StoreEngine) throws {
+        let store = try PaddedStore(engine)
+        for _ in 0..<4 { try store.write(bytes: 700) }
+        let intact = try store.log()
+        store.close()
+        try store.forgetSyncedWrites()
+        for sector in 0..<4 {
+            var log = intact
+            log.resetBytes(in: sector * Self.sectorSize..<(sector + 1) * Self.sectorSize)
+            try store.replaceLog(with: log)
+            #expect(throws: StoreError.self, "sector \(sector)") { try store.checkFindings() }
+            #expect(throws: StoreError.self, "sector \(sector)") { try store.sequenceAtStart() }
+        }
     }
 
     @Test(arguments: StoreEngine.allCases)
@@ -190,10 +205,10 @@ private final class PaddedStore {
 
     func forgetSyncedWrites() throws { try FileSystem.remove("\(directory.path)/\(SyncedWrites.fileName)") }
 
-    /// The severities of what `check` finds in the log.
-    func checkFindings() throws -> [Finding.Severity] {
+    /// The fixes for what `check` finds in the log.
+    func checkFindings() throws -> [Finding.Fix] {
         _ = try SnapshotStore(path: database)
-        return try StoreChecker.SmallFiles(MonitorDirectory(path: directory.path)).losses.map(\.severity)
+        return try StoreChecker.SmallFiles(MonitorDirectory(path: directory.path)).losses.map(\.fix)
     }
 
     /// Verifies the store as a starting monitor does.

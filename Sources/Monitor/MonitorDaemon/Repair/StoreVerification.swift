@@ -13,11 +13,11 @@ enum StoreVerification {
         var description: String { cause.description }
     }
 
-    /// A hole in writes that were never synced, and so never acknowledged. A copy has no record of its synced writes.
+    /// A hole in writes that were not synced, and so not acknowledged, when the power failed or the log was copied.
     static func unsyncedTail(of directory: MonitorDirectory, in dataDirectory: String) -> LogHole? {
         guard let hole = try? LogHole.find(in: directory.database) else { return nil }
         let synced = SyncedWrites(in: dataDirectory, database: directory.database)
-        return synced?.precede(hole) ?? hole.isInPadding ? hole : nil
+        return synced?.precede(hole) ?? hole.isOldPadding ? hole : nil
     }
 
     /// Cuts off the log at an unsynced tail. The bytes are kept in the data directory.

@@ -74,7 +74,8 @@ struct LocalMonitor: Sendable {
         do {
             try findProcess()
             checkLocation()
-            storeBytes = [DatabaseDirectory.size(of: "\(path)/store.db")].first { $0 > 0 }
+            let size = DatabaseDirectory.size(of: "\(path)/store.db")
+            if size > 0 { storeBytes = size }
             try checkFiles(options)
         } catch {
             note(error)
