@@ -19,8 +19,8 @@ package struct RecoveryContext {
         try Archive(path: $0, secret: nil).state(at: nil).store
     }
 
-    /// May wrap a store while it is checked, to show the progress under the store's name.
-    package var watch: (any KeyValueReader, String) -> any KeyValueReader = { store, _ in store }
+    /// Receives the name of each source before it is checked, to show the progress.
+    package var willCheck: (String) -> Void = { _ in }
 
     package init(report: @escaping (String) -> Void) { self.report = report }
 

@@ -61,7 +61,6 @@ struct Backup: AsyncParsableCommand {
         let isStream = try to == "-" || WriteTarget(to) == .stream
         defer { Terminal.endProgress() }
         let report = try await isStream ? writeStream(of: cluster) : writeFile(of: cluster, keeping: policy)
-        Terminal.endProgress()
         // A stream may be stdout under any name.
         let print = { (text: String) in isStream ? Terminal.note(text) : Terminal.print(text) }
         if let style { print(report.json(style)) } else if !quiet { print(report.text) }
@@ -100,7 +99,6 @@ struct Backup: AsyncParsableCommand {
             do {
                 return try await addSnapshot(of: cluster, encryption, keeping: policy)
             } catch let outdated as StoreDownload.Outdated {
-                Terminal.endProgress()
                 Terminal.note(
                     "warning: \(outdated.monitor) has an outdated store; copying that of another monitor")
                 cluster.monitors.removeAll { $0 == outdated.monitor }
@@ -116,9 +114,8 @@ struct Backup: AsyncParsableCommand {
     {
         let writer = try BackupWriter(path: to, encryption, time: Self.now)
         let copy = try await download(cluster, into: writer.append)
-        Terminal.progress("verifying the snapshot")
+        Terminal.progress("verifying the snapshot", whileIdle: true)
         let result = try writer.finish(version: copy.version, time: Self.now, keeping: policy)
-        Terminal.endProgress()
         for warning in result.warnings { Terminal.note("warning: \(warning)") }
         var report = BackupReport(path: to, label: result.label, size: result.size, storeSize: copy.bytes)
         report.earlier = try SnapshotSeries(to).earlier
@@ -144,12 +141,8 @@ struct Backup: AsyncParsableCommand {
     private func download(_ cluster: MonClientConfiguration, into write: (StoreTransaction) throws -> Void)
         async throws -> SyncSession.Result
     {
-        var bytes: UInt64 = 0
-        return try await StoreDownload.run(cluster, callbacks: .standard) { chunk in
-            try write(chunk)
-            bytes += UInt64(clamping: chunk.byteCount)
-            Terminal.progress("copying the store: \(CephUnits.bytes(bytes))")
-        }
+        Terminal.progress("copying the store", whileIdle: true)
+        return try await StoreDownload.run(cluster, callbacks: .standard) { try write($0) }
     }
 
     private static var now: UTime {

@@ -2,6 +2,7 @@ import ArgumentParser
 import ClusterClient
 import ClusterPlan
 import ClusterReaders
+import SystemSupport
 
 /// `monctl plan`
 struct Plan: AsyncParsableCommand {
@@ -29,11 +30,14 @@ struct Plan: AsyncParsableCommand {
             let request = try PlanRequest(
                 arguments: ["-f", io.format] + (io.input.map { ["-i", $0] } ?? []) + words)
             let printer = try io.makePrinter()
+            Terminal.progress("plan", whileIdle: true)
+            defer { Terminal.endProgress() }
             let source = try await ClusterReader.read(
                 for: request, from: connection.clientConfiguration(),
                 connectTimeout: connection.effectiveConnectTimeout,
                 timeout: connection.effectiveTimeout, callbacks: .standard)
             let report = try Planner.plan(request, on: source)
+            Terminal.endProgress()
             try printer.print(report.rendered(as: request.format))
             if report.exitStatus != 0 { throw ExitCode(report.exitStatus) }
         } catch let error as PlanError where error.isUsageError {

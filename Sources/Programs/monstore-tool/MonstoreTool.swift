@@ -82,6 +82,8 @@ struct MonstoreTool: ParsableCommand {
             {
                 Terminal.note("warning: \(warning)")
             }
+            Terminal.progress(type(of: command)._commandName)
+            defer { Terminal.endProgress() }
             try command.run()
         } catch {
             ToolExit.terminate(with: error)

@@ -53,7 +53,7 @@ struct Output: ~Copyable {
     }
 
     mutating func flush() throws {
-        try file.write(buffer)
+        try Terminal.write(buffer, to: file)
         buffer.removeAll(keepingCapacity: true)
     }
 

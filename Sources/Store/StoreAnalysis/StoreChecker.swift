@@ -50,15 +50,16 @@ package struct StoreChecker {
     /// Checks the store in a data directory, even if its database cannot be opened. Every command takes a store's condition
     /// from this report.
     /// - Parameters:
-    ///   - watching: may wrap the opened store, for example to show the progress.
+    ///   - opened: receives the store, which saves the caller opening it again.
     ///   - visit: receives every key, which saves the caller a second pass.
     package static func check(
         _ directory: MonitorDirectory, start: @escaping Start,
-        watching: (any KeyValueReader) -> any KeyValueReader = { $0 },
+        opened: (any KeyValueReader) -> Void = { _ in },
         visit: @escaping (StoreKey) -> Void = { _ in }
     ) throws -> CheckReport {
         do {
-            let store = watching(try SnapshotStore(path: directory.database))
+            let store = try SnapshotStore(path: directory.database)
+            opened(store)
             var checker = StoreChecker(store, files: SmallFiles(directory), start: start)
             checker.visit = visit
             return try checker.report()

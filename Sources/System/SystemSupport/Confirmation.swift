@@ -14,6 +14,7 @@ package enum Confirmation: Sendable {
         guard StandardStream.input.isTerminal else {
             return acceptsPipedYes && readLine() == "yes" ? .given : .notAsked
         }
+        Terminal.clearProgress()
         waitForPipedOutput()
         guard show(Array("\(Escape.terminal(question)) [y/N] ".utf8)) else { return .declined }
         return ["y", "yes"].contains(readLine()?.filter { !$0.isWhitespace }.lowercased())

@@ -49,6 +49,7 @@ package struct FileStatus: Sendable {
     package var isDirectory: Bool { status.st_mode & S_IFMT == S_IFDIR }
     package var isRegularFile: Bool { status.st_mode & S_IFMT == S_IFREG }
     package var isBlockDevice: Bool { status.st_mode & S_IFMT == S_IFBLK }
+    var isPipeOrSocket: Bool { [S_IFIFO, S_IFSOCK].contains(status.st_mode & S_IFMT) }
     /// The size in bytes.
     package var size: Int { max(0, Int(status.st_size)) }
     /// The read, write and execute permissions.

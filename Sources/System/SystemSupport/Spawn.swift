@@ -34,6 +34,7 @@ package struct Spawn: Sendable {
     /// Starts the program.
     /// - Returns: the child's process id.
     package func start() throws(SystemError) -> Int32 {
+        Terminal.clearProgress()
         let program = arguments.first ?? ""
         var attributes = posix_spawnattr_t()
         posix_spawnattr_init(&attributes)

@@ -17,6 +17,9 @@ package enum SystemClock {
     /// The time since boot. It never jumps, and it advances while the host is suspended, as a lease must.
     package static var monotonic: Duration { duration(of: CLOCK_BOOTTIME) }
 
+    /// The CPU time of all threads of this process.
+    static var processTime: Duration { duration(of: CLOCK_PROCESS_CPUTIME_ID) }
+
     fileprivate static func duration(of clock: clockid_t) -> Duration {
         let time = read(clock)
         return .seconds(time.tv_sec) + .nanoseconds(time.tv_nsec)

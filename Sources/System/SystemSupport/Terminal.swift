@@ -14,6 +14,6 @@ package enum Terminal {
 
     /// Ignores errors, because a closed stream or a full disk must not interrupt the work.
     private static func write(_ text: String, to stream: StandardStream) {
-        try? OpenFile(stream).write(Escape.terminal(text).utf8)
+        try? write(Array(Escape.terminal(text).utf8), to: OpenFile(stream))
     }
 }

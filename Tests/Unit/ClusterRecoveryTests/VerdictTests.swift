@@ -156,7 +156,7 @@ private struct Given {
     }
 
     private static func checked(_ store: MemoryStore, named name: String) throws -> StoreSource {
-        try .open(name: name, backup: store, start: { try Monitor.tryStart(on: $0) }, watching: { $0 })
+        try .open(name: name, backup: store, start: { try Monitor.tryStart(on: $0) })
     }
 
     mutating func loseSector(in directory: String, using random: inout some RandomNumberGenerator) throws {

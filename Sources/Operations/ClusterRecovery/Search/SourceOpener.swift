@@ -28,20 +28,19 @@ package final class SourceOpener {
 
     private func open(_ path: String, named name: String) throws -> StoreSource {
         let start = CheckReport.start
-        let watching = { [context] in context.watch($0, name) }
+        context.willCheck(name)
         if Archive.isArchive(path) {
             return try .open(
                 name: name, backup: context.archivedState(path), files: context.openArchive(path).check(),
-                start: start, watching: watching)
+                start: start)
         }
         if BackupFile.isFile(path) {
             let backup = try context.openBackup(path)
             return try .open(
                 name: name, backup: backup, files: backup.findings, gaps: backup.gaps,
-                mayBeOld: { _ in backup.mayHaveOldValues }, start: start, watching: watching)
+                mayBeOld: { _ in backup.mayHaveOldValues }, start: start)
         }
         return try .open(
-            name: name, MonitorDirectory(path: path), start: start, watching: watching,
-            scratch: scratch.newPath)
+            name: name, MonitorDirectory(path: path), start: start, scratch: scratch.newPath)
     }
 }

@@ -8,7 +8,7 @@ extension CheckReport {
     init(ofArchive store: StoreArgument) throws {
         let findings = try ArchiveOptions.archive(store.path).check()
         do {
-            let state = try ProgressReader.wrapping(store.openForReading(), work: "check")
+            let state = try store.openForReading()
             let report = try StoreChecker.check(state, start: { try Monitor.tryStart(on: $0) }).ofBackup
             self.init(findings, with: report)
         } catch let error as StoreError where error.kind == .corruption && !findings.isEmpty {

@@ -27,7 +27,6 @@ struct Check: ParsableCommand {
     func run() throws {
         let began = ContinuousClock.now
         let report = try CheckReport(of: store)
-        Terminal.endProgress()
         let seconds = (ContinuousClock.now - began) / .seconds(1)
         var output = Output()
         if let style = format.style {
@@ -55,15 +54,8 @@ extension CheckReport {
             self = try CheckReport(of: store.directory)
             return
         }
-        self = try StoreChecker.check(
-            ProgressReader.wrapping(store.openForReading(), work: "check"),
-            start: { try Monitor.tryStart(on: $0) }
-        ).ofBackup
-    }
-
-    /// Checks the store in a data directory, and shows the progress.
-    init(of directory: MonitorDirectory) throws {
-        try self.init(of: directory) { ProgressReader.wrapping($0, work: "check") }
+        self = try StoreChecker.check(store.openForReading(), start: { try Monitor.tryStart(on: $0) })
+            .ofBackup
     }
 
     /// Writes one line for each finding, and a last one with the result.

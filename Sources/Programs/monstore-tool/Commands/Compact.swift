@@ -115,11 +115,8 @@ struct SizeReport {
         let before = DatabaseDirectory.size(of: path)
         try store.releaseReserve(for: before + before / 8 + (128 << 20))
         let began = ContinuousClock.now
-        do {
-            let progress = ProgressTicker(command: command, size: before)
-            defer { progress.stop() }
-            try body()
-        }
+        Terminal.progress("\(command) of \(CephUnits.bytes(before))", whileIdle: true)
+        try body()
         let taken = ContinuousClock.now - began
         let report = SizeReport(
             command: command, before: before, after: DatabaseDirectory.size(of: path),

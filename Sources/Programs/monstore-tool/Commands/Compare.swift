@@ -34,13 +34,11 @@ struct Compare: ParsableCommand {
                 sources.append(try opener.source(at: path))
             } catch let error as StoreError {
                 // One unreadable store must not prevent comparing the others.
-                Terminal.endProgress()
                 Terminal.note("skipped: \(error)")
                 failure = failure ?? error
                 skipped.append(path)
             }
         }
-        Terminal.endProgress()
         if let failure, sources.isEmpty { throw failure }
         let ranking = StoreRanking(sources)
         var output = Output()

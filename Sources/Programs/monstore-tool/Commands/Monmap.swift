@@ -99,7 +99,6 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
     /// Checks the store, and prints the findings. A pending sync would discard the edit together with all data.
     private func reportCondition(_ directory: MonitorDirectory) throws -> CheckReport {
         let report = try CheckReport(of: directory)
-        Terminal.endProgress()
         if !report.isClean { report.brief(of: store.path).forEach { Terminal.note($0) } }
         guard let sync = report.pendingSync else { return report }
         throw ToolError.corrupt(

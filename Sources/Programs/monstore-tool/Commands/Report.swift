@@ -97,6 +97,7 @@ struct Report: ParsableCommand {
         Terminal.note(
             "open http://\(address.host):\(server.port ?? address.port)/ in a browser; press Ctrl-C to stop"
         )
+        Terminal.endProgress()
         try withExtendedLifetime(site) { try server.end.wait() }
     }
 

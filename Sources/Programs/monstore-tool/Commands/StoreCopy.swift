@@ -218,11 +218,9 @@ struct StoreCopier {
             try output.line(
                 "ts = \(CephNumber.general(seconds, precision: 3))s, copied \(keys) keys so far (\(size))")
         }
-        if transactions % 256 == 0 { Terminal.progress("store-copy: \(keys) keys, \(size)") }
     }
 
     func summarize(from source: String, to target: String, output: inout Output) throws {
-        Terminal.endProgress()
         let size = CephUnits.bytes(bytes)
         if writesDataDirectory {
             // Ceph reports one transaction for every key here.

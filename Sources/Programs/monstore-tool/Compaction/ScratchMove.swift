@@ -51,7 +51,6 @@ final class ScratchMove {
     func run() throws {
         for path in [newDatabase, holder, scratch.path] { try FileSystem.syncDirectory(path) }
         try requireCertainSpace()
-        Terminal.endProgress()
         Terminal.note(
             "moving the store through \(holder); if this is interrupted, keep that directory and run compact again"
         )

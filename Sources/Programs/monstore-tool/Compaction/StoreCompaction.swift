@@ -36,7 +36,6 @@ final class StoreCompaction {
         if let scratch { return try copy(through: scratch) }
         guard hasStepped else { throw try SpaceShortage(directory).needsScratch(for: liveData()) }
         guard settings.options.leveldb.bloomSize == 0 else { return }
-        Terminal.endProgress()
         Terminal.note(
             "the disk is too full to rewrite every table; with --scratch DIR, compact may free more")
     }

@@ -5,11 +5,8 @@ import SystemSupport
 extension RecoveryContext {
     /// The context that the global options select. It prints messages on stderr.
     static var standard: RecoveryContext {
-        var context = RecoveryContext(report: { line in
-            Terminal.endProgress()
-            Terminal.note(line)
-        })
-        context.watch = { ProgressReader.wrapping($0, work: "checking \($1)") }
+        var context = RecoveryContext(report: { Terminal.note($0) })
+        context.willCheck = { Terminal.progress("checking \($0)") }
         context.storeOptions = StoreSettings.shared.options
         context.newEngine = StoreSettings.shared.engineOfNew
         context.openArchive = ArchiveOptions.archive

@@ -5,7 +5,6 @@ import SystemSupport
 extension RescuePlan {
     /// Prints the warnings, the data that will be recovered, and the data that is lost.
     func write(to output: inout Output) throws {
-        Terminal.endProgress()
         try writeWarnings(to: &output)
         try output.line("found:")
         try output.table(rescue.findings.map { ["  \($0.part)", $0.extent, $0.source] })

@@ -19,7 +19,6 @@ struct SideChoice: ParsableArguments {
         _ sides: [RecoverySide], members: [String],
         destination: (RecoverySide) -> (path: String, options: [String])
     ) throws -> ToolError {
-        Terminal.endProgress()
         var output = Output()
         for (number, side) in sides.enumerated() {
             try output.line("side \(number + 1): cluster \(side.cluster?.description ?? "unknown")")

@@ -1,22 +1,17 @@
 import MonitorStore
 
 extension StoreSource {
-    package typealias Watching = (any KeyValueReader) -> any KeyValueReader
-
     /// Checks and opens the store in a data directory. If its files are corrupt, everything that can be read is copied first.
     /// - Parameter scratch: returns an unused path for that copy, which must outlive the source.
     package static func open(
-        name: String, _ directory: MonitorDirectory, start: @escaping StoreChecker.Start, watching: Watching,
+        name: String, _ directory: MonitorDirectory, start: @escaping StoreChecker.Start,
         scratch: () throws -> String
     ) throws -> StoreSource {
         var snapshot: (any KeyValueReader)?
         var keys: [String: [String]] = [:]
         let report = try StoreChecker.check(
             directory, start: start,
-            watching: { store in
-                snapshot = store
-                return watching(store)
-            }, visit: { keys[$0.prefix, default: []].append($0.key) })
+            opened: { snapshot = $0 }, visit: { keys[$0.prefix, default: []].append($0.key) })
         if let snapshot, !report.needsSalvage {
             return try StoreSource(name: name, snapshot, report: report, keys: keys)
         }
@@ -31,10 +26,9 @@ extension StoreSource {
     ///   - gaps: the parts of a corrupt snapshot that are left out.
     package static func open(
         name: String, backup: any KeyValueReader, files: [Finding] = [], gaps: [Gap] = [],
-        mayBeOld: @escaping (StoreKey) -> Bool = { _ in false }, start: @escaping StoreChecker.Start,
-        watching: Watching
+        mayBeOld: @escaping (StoreKey) -> Bool = { _ in false }, start: @escaping StoreChecker.Start
     ) throws -> StoreSource {
-        let report = try StoreChecker.check(watching(backup), start: start).ofBackup
+        let report = try StoreChecker.check(backup, start: start).ofBackup
         let source = try StoreSource(name: name, backup, report: report, gaps: gaps, mayBeOld: mayBeOld)
         source.report = CheckReport(files, with: report)
         return source
