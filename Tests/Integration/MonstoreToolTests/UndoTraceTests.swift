@@ -21,6 +21,26 @@ import Testing
         #expect(attributes[.posixPermissions] as? Int == 0o600)
     }
 
+    @Test func `Removing a prefix holds only a few large values at once, and can be undone`() throws {
+        try Tool.run(store, "set", "a", "small", "ver", "1", "--no-undo")
+        let value = "\(directory.path)/value"
+        try Data(repeating: 7, count: 3 << 20).write(to: URL(filePath: value))
+        for key in 0..<6 { try Tool.run(store, "set", "a", "\(key)", "in", value, "--no-undo") }
+        let before = try Tool.run(store, "list-crc").text
+        try #require(try Tool.run(store, "rm-prefix", "a").status == 0)
+        #expect(try Tool.run(store, "list", "a").text == "")
+
+        // The trace has a transaction for each batch. Each begins with a version, a compat version and its length.
+        var rest = try contents(of: "undo-1.trace")[...]
+        while !rest.isEmpty {
+            let length = Int(rest.withUnsafeBytes { $0.loadUnaligned(fromByteOffset: 2, as: UInt32.self) })
+            #expect(length < 8 << 20)
+            rest = rest.dropFirst(6 + length)
+        }
+        #expect(try Tool.run(store, "replay-trace", "\(store)/undo-1.trace", "--no-undo").status == 0)
+        #expect(try Tool.run(store, "list-crc").text == before)
+    }
+
     @Test func `A command that fails partway can be undone`() throws {
         try #require(try Tool.run(store, "rm-prefix", "auth").status == 0)
         let trace = try contents(of: "undo-1.trace")

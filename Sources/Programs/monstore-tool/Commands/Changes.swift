@@ -73,18 +73,9 @@ struct RemovePrefix: ParsableCommand, StoreWritingCommand {
     func run() throws {
         let prefix = try URLEscape.unescape(prefix)
         let database = try store.openForWriting()
-        try undo.record(in: store.directory) { log in
-            var transaction = StoreTransaction()
-            for key in try database.keys(of: prefix) {
-                transaction.erase(prefix, key)
-                // Erase in batches, so that each undo record stays small.
-                if transaction.operations.count >= 1000 {
-                    try log.apply(transaction, to: database)
-                    transaction = StoreTransaction()
-                }
-            }
-            try log.apply(transaction, to: database)
-        }
+        // The engines' libraries map or cache what they read, which a snapshot does not.
+        let old = try store.openForReading()
+        try undo.record(in: store.directory) { try $0.erase(prefix: prefix, of: old, in: database) }
     }
 }
 
@@ -132,7 +123,6 @@ struct RandomGen: ParsableCommand, StoreWritingCommand {
                     transaction.put(prefix, String(number), random.bytes(size))
                     number += 1
                 }
-                transaction.compact(prefix)
                 try log.apply(transaction, to: database)
             }
         }

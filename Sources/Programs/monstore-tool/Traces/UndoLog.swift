@@ -3,6 +3,7 @@ import ByteText
 import CephEncoding
 import FoundationEssentials
 import MonitorStore
+import NIOCore
 import StoreAnalysis
 import SystemSupport
 
@@ -49,6 +50,11 @@ struct UndoOption: ParsableArguments {
 /// Writes a reverting transaction before each transaction is applied. At the end, the file has them in
 /// reverse order, so that `replay-trace` restores the store.
 struct UndoLog: ~Copyable {
+    /// Each batch costs two syncs, and several copies of it are in memory at once.
+    private static let batchSize = 4 << 20
+    /// The memory that an operation needs in addition to its key and value.
+    private static let operationSize = 200
+
     private let path: String
     private let storePath: String
     /// Nil if the changes are not recorded.
@@ -66,6 +72,33 @@ struct UndoLog: ~Copyable {
     mutating func apply(_ transaction: StoreTransaction, to database: any DatabaseStore) throws {
         try spool?.append(revert(of: transaction, in: database))
         try database.apply(transaction)
+    }
+
+    /// Erases all keys of a prefix, in batches of bounded size.
+    /// - Parameter old: a snapshot of the database, which provides the values for the trace.
+    mutating func erase(prefix: String, of old: any KeyValueReader, in database: any DatabaseStore) throws {
+        var erasure = StoreTransaction()
+        var revert = StoreTransaction()
+        var size = 0
+        func flush() throws {
+            try spool?.append(revert)
+            try database.apply(erasure)
+            erasure = StoreTransaction()
+            revert = StoreTransaction()
+            size = 0
+        }
+        try old.forEach(prefix: prefix) { _, name, value in
+            let key = StoreKey(prefix, String(cephBytes: name))
+            erasure.erase(key)
+            size += name.count + Self.operationSize
+            if spool != nil {
+                revert.put(key, ByteBuffer(bytes: value))
+                size += value.count
+            }
+            if size >= Self.batchSize { try flush() }
+            return true
+        }
+        try flush()
     }
 
     private func revert(of transaction: StoreTransaction, in database: any DatabaseStore) throws

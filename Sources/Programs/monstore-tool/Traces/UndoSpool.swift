@@ -53,7 +53,9 @@ final class UndoSpool {
         let spooled = try OpenFile(reading: file.path)
         var output = try Output(path: path)
         for range in reverts.reversed() {
-            try output.write(spooled.readBuffer(range.count, at: range.lowerBound).readableBytesView)
+            try spooled.readBuffer(range.count, at: range.lowerBound).withUnsafeReadableBytes {
+                try output.write($0)
+            }
         }
         try output.finish()
         // The change is durable, so a power loss must not take both the trace and its spool.
