@@ -115,7 +115,7 @@ struct DisasterTests {
         let theirs = try directory.copy(of: store, as: "theirs")
         let expected = try Program.run(
             "ceph-monstore-tool", [theirs, "rewrite-crush", "--", "--good-epoch", "-3"])
-        let found = try tool(store, "rewrite-crush", "--good-epoch=-3", "--no-undo")
+        let found = try tool(store, "rewrite-crush", "--good-epoch", "-3", "--no-undo")
         #expect(found.status == 0, "\(found.errorText)")
         // Ignore the size, because Ceph's tool leaves the rewritten incrementals empty.
         let lines = { (text: String) in text.split(separator: "\n").filter { !$0.hasPrefix("adding pending") }

@@ -95,7 +95,8 @@ struct RewriteCrush: ParsableCommand, StoreWritingCommand {
 
     @OptionGroup var store: StoreArgument
     @Option(help: "file with the good CRUSH map (default: that of the good epoch)") var crush: String?
-    @Option(help: "last good epoch; -N counts back from the newest") var goodEpoch: Int64 = -1
+    @Option(parsing: .unconditional, help: "last good epoch; -N counts back from the newest")
+    var goodEpoch: Int64 = -1
     @Flag(help: "commit the change immediately, for a single-monitor cluster") var commit = false
     @OptionGroup var undo: UndoOption
 
