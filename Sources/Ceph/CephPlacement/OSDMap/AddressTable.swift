@@ -11,11 +11,12 @@ public struct AddressTable: Sendable {
         let address: EntityAddress
         var time: UTime
         let hash: UInt32
-        /// Index of the next node, or `end`.
+        /// Index of the next node, `end`, or `removed`.
         var next: Int32
     }
 
     private static let end: Int32 = -1
+    private static let removed: Int32 = -4
     /// The markers in `before` for an empty bucket, and for the bucket whose first node starts the list.
     private static let empty: Int32 = -3
     private static let head: Int32 = -2
@@ -132,6 +133,7 @@ public struct AddressTable: Sendable {
         setNext(of: previous, next)
         if let nextBucket, nextBucket != bucket { before[nextBucket] = previous }
         if before[bucket] == previous, nextBucket != bucket { before[bucket] = Self.empty }
+        nodes[Int(index)].next = Self.removed
         unused.append(index)
         count -= 1
     }
@@ -203,14 +205,39 @@ extension AddressTable: Sequence {
 
     /// The entries sorted by address, as maps are written.
     public var sorted: [(address: EntityAddress, time: UTime)] {
-        sorted { EntityAddress.precedes($0.address, $1.address) }
+        // The nodes of a decoded table are already in this order, which the sort exploits.
+        nodes.compactMap { $0.next == Self.removed ? nil : (address: $0.address, time: $0.time) }
+            .sorted { EntityAddress.precedes($0.address, $1.address) }
     }
 }
 
 extension AddressTable: Equatable {
     /// Compares the entries, ignoring their order.
     public static func == (left: AddressTable, right: AddressTable) -> Bool {
-        left.count == right.count && left.allSatisfy { right[$0.address] == $0.time }
+        left.count == right.count && left.nodes(notIn: right).isEmpty
+    }
+
+    /// The entries that another table lacks or has with another time, sorted by address.
+    package func entries(notIn other: AddressTable) -> [(address: EntityAddress, time: UTime)] {
+        nodes(notIn: other).map { ($0.address, $0.time) }.sorted { EntityAddress.precedes($0.0, $1.0) }
+    }
+
+    /// Tables of consecutive epochs share their storage, or at least have most nodes at the same index. Only the other
+    /// nodes are looked up.
+    private func nodes(notIn other: AddressTable) -> [Node] {
+        nodes.withUnsafeBufferPointer { own in
+            other.nodes.withUnsafeBufferPointer { others in
+                guard own.baseAddress != others.baseAddress else { return [] }
+                return own.indices.filter { index in
+                    guard own[index].next != Self.removed else { return false }
+                    let isInPlace =
+                        index < others.count && others[index].next != Self.removed
+                        && others[index].time == own[index].time
+                        && others[index].address == own[index].address
+                    return !isInPlace && other[own[index].address] != own[index].time
+                }.map { own[$0] }
+            }
+        }
     }
 }
 

@@ -134,7 +134,15 @@ struct OSDMapFormTests {
         var random = SeededRandom(seed: 7)
         var table = AddressTable()
         var model: [EntityAddress: UTime] = [:]
+        var earlier = (table: table, model: model)
         for step in 0..<5000 {
+            if step % 50 == 0 {
+                let added = model.filter { earlier.model[$0.key] != $0.value }.keys
+                #expect(
+                    table.entries(notIn: earlier.table).map(\.address)
+                        == added.sorted(by: EntityAddress.precedes))
+                earlier = (table, model)
+            }
             let port = UInt16.random(in: 0..<600, using: &random)
             let address = EntityAddress(
                 kind: .any, nonce: UInt32(port % 7), socket: .ipv4(127, 0, 0, 1, port: port))
