@@ -19,9 +19,9 @@ package struct ArchiveHistory {
     package func forEach(
         since: UTime?, until: UTime?, warn: (String) -> Void = { _ in }, _ body: (HistoryEvent) throws -> Void
     ) throws {
-        func report(_ event: HistoryEvent) throws {
-            if let time = event.time, time < since ?? .zero || until.map({ time >= $0 }) ?? false { return }
-            try body(event)
+        func isInRange(_ event: HistoryEvent) -> Bool {
+            guard let time = event.time else { return true }
+            return time >= since ?? .zero && until.map { time < $0 } ?? true
         }
         func warnOfLoss(_ loss: String) { warn("\(loss); the history may be incomplete") }
         for name in names(since: since) {
@@ -31,14 +31,14 @@ package struct ArchiveHistory {
                     ?? nil
             {
                 for event in file.events where services.contains(event.service) && log.includes(event) {
-                    try report(event)
+                    if isInRange(event) { try body(event) }
                 }
             } else if hasStates,
                 let segment = try archive.unlessCorrupt(archive.segment(name), report: warnOfLoss)
             {
                 if let loss = segment.loss { warnOfLoss(loss) }
                 if let since, segment.last.time < since { continue }
-                try archive.forEachNewEvent(in: segment, services: services, log: log, report)
+                try archive.forEachNewEvent(in: segment, services: services, log: log, where: isInRange, body)
                 if let until, segment.first.time >= until { return }
             }
         }
@@ -63,7 +63,8 @@ extension Archive {
     /// Calls `body` with the events of a segment that the segments before it do not have. Segments overlap, because each
     /// full copy contains recent versions.
     func forEachNewEvent(
-        in segment: Segment, services: [String], log: LogChoice, _ body: (HistoryEvent) throws -> Void
+        in segment: Segment, services: [String], log: LogChoice,
+        where isWanted: (HistoryEvent) -> Bool = { _ in true }, _ body: (HistoryEvent) throws -> Void
     ) throws {
         let start = try start(of: segment)
         let order = try PaxosOrder(of: [segment], afterRollback: start.isRollback)
@@ -71,6 +72,6 @@ extension Archive {
             without: services.contains(StorePrefix.mgrStat)
                 ? [StorePrefix.paxos] : [StorePrefix.paxos, StorePrefix.mgrStat])
         try StoreHistory(reader: reader, order: order, services: services, log: log, after: start.known)
-            .forEach { if $0.version > start.known[$0.service] ?? 0 { try body($0) } }
+            .forEach(where: { $0.version > start.known[$0.service] ?? 0 && isWanted($0) }, body)
     }
 }

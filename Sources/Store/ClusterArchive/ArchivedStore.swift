@@ -20,6 +20,10 @@ package final class ArchivedStore {
     /// The most recently used records. A history alternates between services, which are in different records.
     private var recent: [(part: UInt32, offset: UInt32, transaction: StoreTransaction)] = []
     private static let maxRecent = 16
+    /// The parts that this store has read.
+    private var visited: Set<UInt32> = []
+    /// Nil until a part has to be decompressed a second time, which a reader in commit order never causes.
+    private var readAhead: ReadAhead?
 
     init(_ contents: PartContents, _ locations: [[UInt8]: Location]) {
         self.contents = contents
@@ -51,14 +55,36 @@ package final class ArchivedStore {
         return (ArchivedStore(contents, locations), gaps)
     }
 
-    private func value(at location: Location) throws -> ByteBuffer {
-        let operations = try transaction(of: location).operations
+    private func value(at index: Int) throws -> ByteBuffer {
+        let location = entries[index].location
+        if let value = readAhead?.value(at: index, in: location.part) { return value }
+        let wasVisited = !visited.insert(location.part).inserted
+        let expansions = contents.expansions
+        let value = try value(at: location, in: transaction(of: location))
+        if wasVisited, contents.expansions > expansions { try readAhead(from: index) }
+        return value
+    }
+
+    private func readAhead(from index: Int) throws {
+        let part = entries[index].location.part
+        let content = try contents.content(of: part)
+        var records: [UInt32: StoreTransaction] = [:]
+        var ahead = readAhead.take() ?? ReadAhead(entries: entries.lazy.map(\.location.part), in: parts)
+        ahead.fill(part, from: index) { member in
+            let location = entries[member].location
+            records[location.offset] =
+                records[location.offset] ?? (try? decode(record(at: location, in: content), at: location))
+            return records[location.offset].flatMap { try? value(at: location, in: $0) }
+        }
+        readAhead = ahead
+    }
+
+    private func value(at location: Location, in transaction: StoreTransaction) throws -> ByteBuffer {
+        let operations = transaction.operations
         guard operations.indices.contains(Int(location.operation)),
             case .put(_, let value) = operations[Int(location.operation)]
         else {
-            throw StoreError(
-                .corruption,
-                "\(parts[Int(location.part)].file.path): record \(location.offset) does not match the index")
+            throw StoreError(.corruption, "\(name(of: location)) does not match the index")
         }
         return value
     }
@@ -69,27 +95,37 @@ package final class ArchivedStore {
             if index < recent.count - 1 { recent.append(recent.remove(at: index)) }
             return recent[recent.count - 1].transaction
         }
-        let name = "\(parts[Int(location.part)].file.path), record \(location.offset)"
-        let content = try contents.content(of: location.part)
-        guard
-            let record = content.getSlice(
-                at: content.readerIndex + Int(location.offset), length: Int(location.size))
-        else { throw StoreError(.corruption, "\(name): the frame is shorter than its index") }
+        let record = try record(at: location, in: contents.content(of: location.part))
         // A slice would keep the entire frame in memory after the cache has dropped it.
-        let copy = record.withUnsafeReadableBytes { ByteBuffer(bytes: $0) }
-        let transaction = try BackupFile.decode(copy, named: name)
+        let transaction = try decode(record.withUnsafeReadableBytes { ByteBuffer(bytes: $0) }, at: location)
         while recent.count >= Self.maxRecent
             || recent.reduce(0, { $0 + $1.transaction.byteCount }) > FrameHeader.contentLimit / 2
         { recent.removeFirst() }
         recent.append((location.part, location.offset, transaction))
         return transaction
     }
+
+    private func record(at location: Location, in content: ByteBuffer) throws -> ByteBuffer {
+        guard
+            let record = content.getSlice(
+                at: content.readerIndex + Int(location.offset), length: Int(location.size))
+        else { throw StoreError(.corruption, "\(name(of: location)): the frame is shorter than its index") }
+        return record
+    }
+
+    private func decode(_ record: ByteBuffer, at location: Location) throws -> StoreTransaction {
+        try BackupFile.decode(record, named: name(of: location))
+    }
+
+    private func name(of location: Location) -> String {
+        "\(parts[Int(location.part)].file.path), record \(location.offset)"
+    }
 }
 
 extension ArchivedStore: SortedEntries {
     package var entryCount: Int { entries.count }
     package func entryKey(at index: Int) -> [UInt8] { entries[index].key }
-    package func entryValue(at index: Int) throws -> ByteBuffer { try value(at: entries[index].location) }
+    package func entryValue(at index: Int) throws -> ByteBuffer { try value(at: index) }
 
     package func value(of key: StoreKey) throws -> ByteBuffer? { try storedValue(of: key) }
     package func makeCursor() -> any StoreCursor { SortedEntriesCursor(self) }
@@ -97,38 +133,5 @@ extension ArchivedStore: SortedEntries {
     package func approximateSize(from: [UInt8], to: [UInt8]) -> UInt64 {
         entries[position(of: from)..<max(position(of: from), position(of: to))]
             .reduce(0) { $0 + UInt64($1.location.size) }
-    }
-}
-
-/// A cache of a segment's decompressed parts, shared by all states of the segment.
-final class PartContents {
-    let parts: [Segment.Part]
-    private var cache: [(part: UInt32, content: ByteBuffer)] = []
-    /// Two full frames fit, because key order alternates between the copy and the commits.
-    private let cacheSize: Int
-
-    init(_ parts: [Segment.Part]) {
-        self.parts = parts
-        // Older archives have larger frames.
-        let largest = Int(clamping: parts.map(\.header.contentSize).max() ?? 0)
-        cacheSize = min(max(largest, FrameHeader.contentLimit), 2 * FrameHeader.contentLimit) * 9 / 4
-    }
-
-    func dropCache() { cache = [] }
-
-    func content(of part: UInt32) throws -> ByteBuffer {
-        if let index = cache.firstIndex(where: { $0.part == part }) {
-            let found = cache.remove(at: index)
-            cache.append(found)
-            return found.content
-        }
-        let source = parts[Int(part)]
-        let available = cacheSize - Int(clamping: source.header.contentSize)
-        while !cache.isEmpty, cache.reduce(0, { $0 + $1.content.readableBytes }) > available {
-            cache.removeFirst()
-        }
-        let content = try source.file.content(of: source.frame)
-        cache.append((part, content))
-        return content
     }
 }

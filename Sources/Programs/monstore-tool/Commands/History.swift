@@ -135,9 +135,8 @@ struct History: ParsableCommand {
         }
         let reader = try store.openForReading()
         let range = HistoryRange(since: since, until: until, in: reader)
-        try StoreHistory(reader: reader, services: services, log: log).forEach { event in
-            if isWanted(event, range) { try body(event) }
-        }
+        try StoreHistory(reader: reader, services: services, log: log)
+            .forEach(where: { isWanted($0, range) }, body)
     }
 
     private func isWanted(_ event: HistoryEvent, _ range: HistoryRange) -> Bool {

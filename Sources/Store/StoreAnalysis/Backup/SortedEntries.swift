@@ -30,6 +30,25 @@ extension SortedEntries {
     }
 }
 
+extension KeyValueReader {
+    /// Calls `body` with each combined key that begins with `start`, in order. A backup or an archive reads no value for this.
+    package func forEachKey(beginningWith start: [UInt8], _ body: (UnsafeRawBufferPointer) -> Void) throws {
+        if let entries = self as? any SortedEntries {
+            for index in entries.position(of: start)..<entries.entryCount {
+                let key = entries.entryKey(at: index)
+                guard key.starts(with: start) else { return }
+                key.withUnsafeBytes(body)
+            }
+            return
+        }
+        let cursor = try makeCursor(beginningWith: start)
+        while cursor.isValid {
+            body(cursor.rawKey)
+            try cursor.next()
+        }
+    }
+}
+
 package final class SortedEntriesCursor: StoreCursor {
     private let store: any SortedEntries
     private var index: Int

@@ -7,8 +7,9 @@ import MonitorStore
 struct AuthHistory: ServiceHistory {
     let service = StorePrefix.auth
     let reader: any KeyValueReader
-    private var state = AuthFull()
-    /// Whether `state` has every entity. It does not if the first versions have been trimmed.
+    private var secrets: [AuthEntityName: EntityAuth] = [:]
+    private var rotating: CephMap<UInt32, RotatingSecrets> = [:]
+    /// Whether `secrets` has every entity. It does not if the first versions have been trimmed.
     private var isComplete = false
     private var next: UInt64 = 1
 
@@ -23,21 +24,20 @@ struct AuthHistory: ServiceHistory {
         next = 0
         let changes = try AuthVersion.decode(from: try reader.value(of: service, version)).changes
         next = version &+ 1
-        var list = ChangeList()
+        var lines: [() -> String] = []
         var hint: UTime?
         for change in changes {
             switch change {
             case .globalID(let max):
-                list.add("highest global id \(max)")
-                state.maxGlobalID = max
+                lines.append { "highest global id \(max)" }
             case .authData(AuthMonitorIncremental.cephx, let data):
                 let change = try KeyServerData.Incremental.decode(from: data)
-                hint = [hint, try apply(change, &list)].compactMap(\.self).max()
+                if let made = try apply(change, &lines) { hint = Swift.max(hint ?? made, made) }
             case .authData(let type, let data):
-                list.add("\(counted(data.readableBytes, "byte")) for authentication method \(type)")
+                lines.append { "\(counted(data.readableBytes, "byte")) for authentication method \(type)" }
             }
         }
-        return [HistoryMoment(hint: hint, list.isEmpty ? ["no change"] : list.lines)]
+        return [HistoryMoment(hint: hint) { lines.isEmpty ? ["no change"] : lines.map { $0() } }]
     }
 
     private mutating func adoptFull(_ version: UInt64) {
@@ -45,28 +45,32 @@ struct AuthHistory: ServiceHistory {
         guard let value = try? reader.value(of: .full(service, version)),
             let full = try? AuthFull.decode(from: value)
         else { return }
-        state = full
+        secrets = Dictionary(full.keys.secrets.map { ($0.key, $0.value) }, uniquingKeysWith: { $1 })
+        rotating = full.keys.rotatingSecrets
         isComplete = true
     }
 
     /// - Returns: the time at which its newest key was created.
     private mutating func apply(
-        _ change: KeyServerData.Incremental, _ list: inout ChangeList
+        _ change: KeyServerData.Incremental, _ lines: inout [() -> String]
     ) throws -> UTime? {
         var made: UTime?
         switch change {
         case .nop: break
         case .add(let name, let auth):
-            list.add(Self.changes(of: name, state.keys.secrets[name], auth, isKnown: isComplete))
-            if state.keys.secrets[name]?.key != auth.key { made = auth.key.created }
-        case .remove(let name, _): list.add("\(name) removed")
+            let old = secrets.updateValue(auth, forKey: name)
+            lines.append { [isComplete] in Self.changes(of: name, old, auth, isKnown: isComplete) }
+            if old?.key != auth.key { made = auth.key.created }
+        case .remove(let name, _):
+            secrets[name] = nil
+            lines.append { "\(name) removed" }
         case .setRotating(let bytes):
             let update = try CephDecoder.decode(
                 KeyServerData.RotatingUpdate.self, from: bytes, named: "rotating_bl")
-            list.add(Self.rotation(state.keys.rotatingSecrets, update.secrets))
+            lines.append { [rotating] in Self.rotation(rotating, update.secrets) }
+            rotating = update.secrets
             made = update.secrets.values.flatMap { $0.secrets.values.map(\.key.created) }.max()
         }
-        try state.keys.apply(change)
         return made.flatMap { $0.isZero ? nil : $0 }
     }
 

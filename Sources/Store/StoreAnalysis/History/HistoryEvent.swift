@@ -94,13 +94,16 @@ struct HistoryMoment {
     var hint: UTime?
     /// Whether ``time`` may be long before the commit.
     var mayBeEarly = false
-    var changes: [String]
+    /// Returns the changes. Describing them is most of a history's work, so it is left out for events that nobody wants.
+    let describe: () -> [String]
 
-    init(time: UTime? = nil, hint: UTime? = nil, _ changes: [String]) {
+    init(time: UTime? = nil, hint: UTime? = nil, describe: @escaping () -> [String]) {
         self.time = time
         self.hint = hint
-        self.changes = changes
+        self.describe = describe
     }
+
+    init(time: UTime? = nil, _ changes: [String]) { self.init(time: time) { changes } }
 }
 
 /// Describes the changes of a service's versions, one after the other. It keeps only the state before the
@@ -154,7 +157,9 @@ struct MapComparison<Key: CephOrdered, Value> {
     var removed: [(key: Key, value: Value)] = []
     var changed: [(key: Key, old: Value, new: Value)] = []
 
-    init(_ old: CephMap<Key, Value>, _ new: CephMap<Key, Value>) where Value: Equatable {
+    init(_ old: CephMap<Key, Value>, _ new: CephMap<Key, Value>) where Key: Equatable, Value: Equatable {
+        // Most maps share their storage with the previous version, so this takes no time.
+        guard old != new else { return }
         // Both are sorted, so one walk over them is enough.
         var left = old.elements[...]
         var right = new.elements[...]

@@ -5,7 +5,9 @@ import NIOCore
 /// The events of one service in order, made on demand.
 final class HistorySource {
     struct Keyed {
+        /// The event without its changes.
         var event: HistoryEvent
+        let describe: () -> [String]
         /// The event's position among other services' events; nil if its time is unknown.
         var key: UTime?
         /// The Paxos version that committed it; 0 if that is not in the log any more.
@@ -60,9 +62,9 @@ final class HistorySource {
         lastKey = key
         var event = HistoryEvent(
             time: own ?? key, isEstimated: isEstimated, service: history.service, version: version,
-            changes: moment.changes)
+            changes: [])
         event.paxosVersion = position > 0 ? position : nil
-        return Keyed(event: event, key: key, position: position)
+        return Keyed(event: event, describe: moment.describe, key: key, position: position)
     }
 }
 
@@ -71,13 +73,14 @@ extension KeyValueReader {
     /// `first_committed` and `last_committed` may be corrupt.
     func storedVersions(of prefix: String) throws -> [UInt64] {
         var versions: [UInt64] = []
-        try forEach(prefix: prefix) { _, key, _ in
+        let start = StoreKey.range(of: prefix).from
+        try forEachKey(beginningWith: start) { combined in
+            let key = combined[start.count...]
             if let first = key.first, (UInt8(ascii: "0")...UInt8(ascii: "9")).contains(first),
                 let version = UInt64(String(decoding: key, as: UTF8.self))
             {
                 versions.append(version)
             }
-            return true
         }
         return versions.sorted()
     }

@@ -12,8 +12,8 @@ struct ConfigHistory: ServiceHistory {
 
     func versions() throws -> [UInt64] {
         var versions: Set<UInt64> = []
-        try forEachKey(from: ConfigChangeSet.historyPrefix) { key, _ in
-            if let version = Self.version(inKey: key) { versions.insert(version) }
+        try reader.forEachKey(beginningWith: StoreKey(Self.prefix, ConfigChangeSet.historyPrefix).combined) {
+            if let version = Self.version(inKey: StoreKey(combined: $0).key) { versions.insert(version) }
         }
         return versions.sorted()
     }

@@ -15,7 +15,7 @@ struct LogHistory: ServiceHistory {
     func moments(of version: UInt64) throws -> [HistoryMoment] {
         let entries = try LogVersion.decode(from: try reader.value(of: service, version)).entries
         return entries.filter(choice.includes).sorted { $0.stamp < $1.stamp }.map { entry in
-            HistoryMoment(time: entry.stamp, [Self.line(entry)])
+            HistoryMoment(time: entry.stamp) { [Self.line(entry)] }
         }
     }
 

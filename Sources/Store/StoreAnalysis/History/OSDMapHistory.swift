@@ -31,12 +31,12 @@ struct OSDMapHistory: ServiceHistory {
             if !isFirst { list.add("unusable incremental: \(Self.reason(error))") }
             guard adoptFull(version) else { throw error }
         }
-        if isFirst {
-            list.add("the oldest epoch kept: \(map.historySummary)")
-        } else {
-            list.add(map.changes(since: previous, hasOtherChange: !list.isEmpty))
+        let moment = HistoryMoment(time: map.modified.isZero ? nil : map.modified) { [map, list] in
+            isFirst
+                ? list.lines + ["the oldest epoch kept: \(map.historySummary)"]
+                : list.lines + map.changes(since: previous, hasOtherChange: !list.isEmpty)
         }
-        return [HistoryMoment(time: map.modified.isZero ? nil : map.modified, list.lines)]
+        return [moment]
     }
 
     @discardableResult
@@ -140,13 +140,11 @@ extension OSDMap {
     }
 
     private func compareBlocklists(_ old: OSDMap, _ list: inout ChangeList) {
-        if blocklist != old.blocklist {
-            for (address, until) in blocklist.sorted where old.blocklist[address] != until {
-                list.add("\(address) blocklisted until \(until)")
-            }
-            for (address, _) in old.blocklist.sorted where !blocklist.contains(address) {
-                list.add("\(address) no longer blocklisted")
-            }
+        for (address, until) in blocklist.entries(notIn: old.blocklist) {
+            list.add("\(address) blocklisted until \(until)")
+        }
+        for (address, _) in old.blocklist.entries(notIn: blocklist) where !blocklist.contains(address) {
+            list.add("\(address) no longer blocklisted")
         }
         let ranges = MapComparison(old.rangeBlocklist, rangeBlocklist)
         for (address, until) in ranges.added { list.add("range \(address) blocklisted until \(until)") }

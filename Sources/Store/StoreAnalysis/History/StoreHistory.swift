@@ -39,19 +39,27 @@ package struct StoreHistory {
         reader: any KeyValueReader, order: PaxosOrder, services: [String], log: LogChoice,
         after known: [String: UInt64] = [:]
     ) throws {
-        sources = try Self.services.filter(services.contains)
-            .compactMap { Self.history(of: $0, in: reader, log) }
-            .map { try HistorySource($0, order: order, after: known[$0.service] ?? 0) }
+        let histories = Self.services.filter(services.contains).compactMap {
+            Self.history(of: $0, in: reader, log)
+        }
+        self.init(
+            sources: try histories.map { try HistorySource($0, order: order, after: known[$0.service] ?? 0) })
     }
 
-    /// Calls `body` with every event in order.
-    package func forEach(_ body: (HistoryEvent) throws -> Void) rethrows {
+    init(sources: [HistorySource]) { self.sources = sources }
+
+    /// Calls `body` with every wanted event in order.
+    /// - Parameter isWanted: sees an event before its changes are described, which saves that work for the others.
+    package func forEach(
+        where isWanted: (HistoryEvent) -> Bool = { _ in true }, _ body: (HistoryEvent) throws -> Void
+    ) rethrows {
         var last: UTime?
         while let (source, key) = next() {
-            guard var event = source.take()?.event else { return }
-            if event.time == nil { event.time = last ?? key }
-            last = event.time
-            try body(event)
+            guard var next = source.take() else { return }
+            if next.event.time == nil { next.event.time = last ?? key }
+            last = next.event.time
+            guard isWanted(next.event) else { continue }
+            try body(next.event.with(changes: next.describe()))
         }
     }
 
