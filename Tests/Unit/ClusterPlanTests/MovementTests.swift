@@ -117,6 +117,6 @@ final class MovementTests {
         var map = cluster.map
         map.pools[1]?.pgNumTarget = .max
         let usage = ClusterUsage(of: cluster.map, statistics: nil, digest: PGMapDigest())
-        #expect(throws: PlanError.self) { try Movement(from: cluster.map, to: map, usage) }
+        #expect(throws: PlanError.self) { try PlacementComparison(from: cluster.map, to: map, usage) }
     }
 }

@@ -44,9 +44,8 @@ struct Movement: Sendable {
     var pgs: Int { pools.reduce(0) { $0 + $1.pgs } }
     var size: DataSize { pools.reduce(into: DataSize()) { $0 += $1.size } }
 
-    init(from current: OSDMap, to planned: OSDMap, _ usage: ClusterUsage) throws(PlanError) {
-        let maps = try PlacementComparison(from: current, to: planned, usage)
-        let tally = maps.run()
+    init(_ maps: PlacementComparison, _ tally: PlacementTally) {
+        let usage = maps.usage
         basis = usage.basis
         pools = Self.pools(tally, maps)
         osds = Self.osds(tally, maps)

@@ -27,20 +27,14 @@ struct PlacementComparison: Sendable {
         (before, after) = (current.withTargetPGCounts, planned.withTargetPGCounts)
     }
 
+    /// Compares all PGs.
     func run() -> PlacementTally {
-        var domains = FailureDomains(before: before, after: after)
-        let pools = Set(before.pools.keys + after.pools.keys).sorted().map {
-            PoolComparison($0, in: self, domains: domains.ofPool($0))
-        }
-        let crushBefore = CrushMapper(before.crush)
-        let crushAfter = before.crush == after.crush ? crushBefore : CrushMapper(after.crush)
-        let maxOSD = max(before.maxOSD, after.maxOSD)
+        let pools = comparisons(of: Set(before.pools.keys + after.pools.keys))
+        let crush = crushMappers
         let threads = max(1, min(ProcessInfo.processInfo.activeProcessorCount, 16))
         let parts = Mutex([PlacementTally?](repeating: nil, count: threads))
         DispatchQueue.concurrentPerform(iterations: threads) { thread in
-            let mappers = PoolComparison.Mappers(
-                current: PGMapper(current, crush: crushBefore), before: PGMapper(before, crush: crushBefore),
-                after: PGMapper(after, crush: crushAfter))
+            let mappers = mappers(crush)
             var tally = PlacementTally(maxOSD: maxOSD)
             for pool in pools {
                 let count = Int(pool.finest.pgNum)
@@ -53,6 +47,35 @@ struct PlacementComparison: Sendable {
         return parts.withLock { $0 }.compactMap(\.self).reduce(into: PlacementTally(maxOSD: maxOSD)) {
             $0.merge($1)
         }
+    }
+
+    /// Compares some PGs of the end state with the plan. The result is their part of ``run()``'s.
+    func run(only pgs: Set<PGID>) -> PlacementTally {
+        var tally = PlacementTally(maxOSD: maxOSD)
+        guard !pgs.isEmpty else { return tally }
+        let mappers = mappers(crushMappers)
+        for pool in comparisons(of: Set(pgs.map(\.pool))) {
+            for seed in pgs.sorted().flatMap(pool.pieces) { pool.compare(seed: seed, mappers, into: &tally) }
+        }
+        return tally
+    }
+
+    private var maxOSD: Int32 { max(before.maxOSD, after.maxOSD) }
+
+    private func comparisons(of pools: Set<Int64>) -> [PoolComparison] {
+        var domains = FailureDomains(before: before, after: after)
+        return pools.sorted().map { PoolComparison($0, in: self, domains: domains.ofPool($0)) }
+    }
+
+    private var crushMappers: (before: CrushMapper, after: CrushMapper) {
+        let mapper = CrushMapper(before.crush)
+        return (mapper, before.crush == after.crush ? mapper : CrushMapper(after.crush))
+    }
+
+    private func mappers(_ crush: (before: CrushMapper, after: CrushMapper)) -> PoolComparison.Mappers {
+        PoolComparison.Mappers(
+            current: PGMapper(current, crush: crush.before), before: PGMapper(before, crush: crush.before),
+            after: PGMapper(after, crush: crush.after))
     }
 }
 

@@ -62,24 +62,38 @@ struct PlacementTally: Sendable {
     }
 
     mutating func merge(_ other: PlacementTally) {
-        for (index, osd) in other.osds.enumerated() {
-            osds[index].held += osd.held
-            osds[index].gained += osd.gained
-            osds[index].lost += osd.lost
-            osds[index].pending += osd.pending
-            osds[index].pgsBefore += osd.pgsBefore
-            osds[index].pgsAfter += osd.pgsAfter
-        }
-        for (id, pool) in other.pools {
-            pools[id, default: Pool()].pgs.formUnion(pool.pgs)
-            pools[id, default: Pool()].size += pool.size
-        }
+        addSums(of: other, times: 1)
+        for (id, pool) in other.pools { pools[id]?.pgs.formUnion(pool.pgs) }
         remaps += other.remaps
         problems.merge(other.problems) { $0.union($1) }
-        backfillingPGs += other.backfillingPGs
-        undersizedPGs += other.undersizedPGs
-        totalBytes += other.totalBytes
-        totalCopies += other.totalCopies
-        movedCopies += other.movedCopies
+    }
+
+    /// Removes the part that some PGs have contributed, with all of their pieces.
+    mutating func subtract(_ part: PlacementTally) {
+        addSums(of: part, times: -1)
+        for (id, pool) in part.pools { pools[id]?.pgs.subtract(pool.pgs) }
+        pools = pools.filter { !$0.value.pgs.isEmpty }
+        let remapped = Set(part.remaps.map(\.pg))
+        if !remapped.isEmpty { remaps.removeAll { remapped.contains($0.pg) } }
+        for (problem, pgs) in part.problems { problems[problem]?.subtract(pgs) }
+        problems = problems.filter { !$0.value.isEmpty }
+    }
+
+    private mutating func addSums(of other: PlacementTally, times sign: Int) {
+        let factor = Double(sign)
+        for (index, osd) in other.osds.enumerated() {
+            osds[index].held += osd.held * factor
+            osds[index].gained += osd.gained * factor
+            osds[index].lost += osd.lost * factor
+            osds[index].pending += osd.pending * factor
+            osds[index].pgsBefore += osd.pgsBefore * sign
+            osds[index].pgsAfter += osd.pgsAfter * sign
+        }
+        for (id, pool) in other.pools { pools[id, default: Pool()].size += pool.size * factor }
+        backfillingPGs += other.backfillingPGs * sign
+        undersizedPGs += other.undersizedPGs * sign
+        totalBytes += other.totalBytes * factor
+        totalCopies += other.totalCopies * factor
+        movedCopies += other.movedCopies * factor
     }
 }

@@ -59,6 +59,15 @@ struct PoolComparison: Sendable {
         isUp = maps.after.osdNumbers.map(maps.after.isUp)
     }
 
+    /// The seeds of the pieces within a PG of the end state with the plan; none for a PG that does not exist then.
+    func pieces(of pg: PGID) -> [UInt32] {
+        guard pg.pool == id, let after, pg.seed < after.pgNum else { return [] }
+        // Seeds that are folded onto one PG differ by a multiple of this power of two.
+        let step = Int(after.pgNumMask / 2) + 1
+        return stride(from: Int(pg.seed), to: Int(finest.pgNum), by: step).map { UInt32($0) }
+            .filter { after.actualPG(PGID(pool: id, seed: $0)) == pg }
+    }
+
     func compare(seed: UInt32, _ mappers: Mappers, into tally: inout PlacementTally) {
         let pg = PGID(pool: id, seed: seed)
         mappers.before.locate(pg)
@@ -93,7 +102,8 @@ struct PoolComparison: Sendable {
         let origin = current.actualPG(piece.pg).seed
         var copy = sizes[Int(origin)] * (finest.share(of: piece.pg.seed) / current.share(of: origin))
         copy.bytes /= Double(dataShards)
-        let allocated = copy.bytes * allocationRatio
+        // Sums of whole bytes are exact, so a piece can be subtracted again without a remainder.
+        let allocated = (copy.bytes * allocationRatio).rounded(.up)
         for osd in piece.holders { tally.update(osd) { $0.held += allocated } }
         let share = finest.share(of: piece.pg.seed) * Double(current.pgNum)
         tally.totalBytes += copy.bytes * Double(current.size)

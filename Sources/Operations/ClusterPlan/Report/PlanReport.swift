@@ -38,6 +38,8 @@ package struct PlanReport: Sendable {
     /// Nil if the OSD map does not change.
     var movement: Movement?
     var changes: [MapChange] = []
+    /// How many PGs were mapped to follow the movement from step to step, which is most of a plan's work.
+    var mappedPGs = 0
     /// The gaps in the information and the limits of the prediction.
     var notes: [String] = []
 

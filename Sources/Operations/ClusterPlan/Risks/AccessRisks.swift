@@ -11,7 +11,7 @@ struct AccessRisks {
     let hasKeys: Bool
 
     var all: [PlanRisk] {
-        let refused = after.keys.filter { droppedCiphers.contains($0.value.key.kind) }.keys.map(\.description)
+        let refused = droppedCiphers.isEmpty ? [] : keys(with: droppedCiphers)
         return [
             blocklistRisk,
             PlanRisk(
@@ -33,6 +33,10 @@ struct AccessRisks {
         before.monMap.ciphers.allowed.filter { !after.monMap.ciphers.allowed.contains($0) }
     }
 
+    private func keys(with ciphers: [CryptoKey.Kind]) -> [String] {
+        after.keys.filter { ciphers.contains($0.value.key.kind) }.keys.map(\.description)
+    }
+
     private var addedFeatures: UInt64 {
         after.osdMap.requiredFeatures(of: .client).features.rawValue & ~before.osdMap.requiredFeatures(
             of: .client
@@ -43,8 +47,12 @@ struct AccessRisks {
     private var blocklistRisk: PlanRisk? {
         let (old, new) = (before.osdMap, after.osdMap)
         let ranges = new.rangeBlocklist.keys.filter { !old.rangeBlocklist.contains($0) }
-        let added = (ranges + new.blocklist.sorted.map(\.address).filter { !old.blocklist.contains($0) }).map(
-            \.addressAndNonce)
+        let added =
+            (ranges
+            + new.blocklist.entries(notIn: old.blocklist).map(\.address).filter {
+                !old.blocklist.contains($0)
+            }).map(
+                \.addressAndNonce)
         var replaced = before.fsMap.allInfo.filter { after.fsMap.info(ofGID: $0.key) == nil }.values.map(
             \.addresses)
         if before.mgrMap.activeGID != after.mgrMap.activeGID {
@@ -58,7 +66,7 @@ struct AccessRisks {
     /// Capabilities are not compared by meaning, so only a grant that is appended counts as harmless.
     /// An MDS evicts older clients whose key has `root_squash` in any grant.
     private var keysWithOtherCaps: [String] {
-        before.keys.filter { name, old in
+        before.keys(changedIn: after).filter { name, old in
             guard let new = after.keys[name]?.capTexts else { return false }
             return !old.capTexts.allSatisfy { service, text in
                 new.contains {

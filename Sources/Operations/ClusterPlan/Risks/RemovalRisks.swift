@@ -74,11 +74,12 @@ struct RemovalRisks {
                 keys.contains { $0.hasPrefix("dm-crypt/") && namesDisk($0) } ? .dataLoss : .notice, code,
                 keys, "config-key", fate)
         }
-        let replaced = before.keys.filter { name, old in
+        let changed = before.keys(changedIn: after)
+        let replaced = changed.filter { name, old in
             after.keys[name].map { $0.key.secret != old.key.secret } ?? false
         }
         return [
-            keyRisk("KEY_DELETED", before.keys.keys.filter { !after.keys.contains($0) }, "deleted"),
+            keyRisk("KEY_DELETED", changed.keys.filter { !after.keys.contains($0) }, "deleted"),
             keyRisk("KEY_REPLACED", replaced.keys, "replaced"),
             valueRisk("CONFIG_KEY_DELETED", isDeleted: true, "deleted"),
             valueRisk("CONFIG_KEY_REPLACED", isDeleted: false, "overwritten"),
@@ -120,5 +121,12 @@ struct RemovalRisks {
             // The statistics of a store can be older than the failure of an OSD that is still in.
             return isRemoved && (!data.areAllPGsClean || hasDownPGs || old.isIn(osd) && !old.isUp(osd))
         }.map { "osd.\($0)" }
+    }
+}
+
+extension SandboxState {
+    /// The keys that a later state has changed or removed. Most steps change none, and then both states share their storage.
+    func keys(changedIn later: SandboxState) -> CephMap<AuthEntityName, EntityAuth> {
+        keys == later.keys ? [:] : keys.filter { later.keys[$0.key] != $0.value }
     }
 }

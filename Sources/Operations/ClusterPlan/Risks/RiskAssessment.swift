@@ -17,13 +17,13 @@ struct RiskAssessment {
     private var intermediate: [PlanRisk] = []
     /// The checks that lacked information.
     private var gaps: Set<String> = []
-    /// The comparison for the latest OSD map, which many steps do not change.
-    private var cached: (epoch: UInt32, movement: Movement)?
+    private var tracker: MovementTracker
 
     init(from before: SandboxState, _ source: PlanSource) {
         (self.before, self.source) = (before, source)
         usage = ClusterUsage(of: before.osdMap, statistics: source.statistics, digest: before.digest)
         data = DataLocation(before.osdMap, usage)
+        tracker = MovementTracker(from: before.osdMap, usage)
     }
 
     // MARK: Steps
@@ -56,7 +56,7 @@ struct RiskAssessment {
             gaps.insert("whether a wait ends: PGs may be down, incomplete or stale, or have unfound objects")
         }
         let limit = FullRatios(map, before.options).backfillFull
-        let isTooFull = try movement(to: map).osds.contains {
+        let isTooFull = try tracker.movement(to: map).osds.contains {
             $0.isUp && $0.netGain > 0 && limit > 0 && $0.fill?.after ?? 0 > limit
         }
         let obstacle = isTooFull ? "OSDs reach the backfillfull ratio" : try data.recover(to: map)
@@ -86,8 +86,11 @@ struct RiskAssessment {
             + intermediate.filter { risk in !last.contains { $0.covers(risk) } }
         report.risks = all.sorted { $0.weight > $1.weight }
         report.gaps = gaps.sorted()
+        report.mappedPGs = tracker.mappedPGs
         report.clearedChecks = HealthChanges(from: before.health, to: after.health).cleared
-        if after.osdMap.epoch != before.osdMap.epoch { report.movement = try movement(to: after.osdMap) }
+        if after.osdMap.epoch != before.osdMap.epoch {
+            report.movement = try tracker.movement(to: after.osdMap)
+        }
         let isFull = after.osdMap.pools.contains { !$0.value.flags.isDisjoint(with: [.full, .eio]) }
         report.mayBeBlockedAlready =
             after.osdMap.flags.contains(.pauseWrite) || !data.areAllPGsActive || isFull
@@ -97,13 +100,6 @@ struct RiskAssessment {
     }
 
     // MARK: Checks
-
-    private mutating func movement(to map: OSDMap) throws -> Movement {
-        if let cached, cached.epoch == map.epoch { return cached.movement }
-        let movement = try Movement(from: before.osdMap, to: map, usage)
-        cached = (map.epoch, movement)
-        return movement
-    }
 
     private mutating func risks(in sandbox: MonitorSandbox, withPlacement: Bool) throws -> [PlanRisk] {
         let after = sandbox.state
@@ -131,13 +127,11 @@ struct RiskAssessment {
 
     private mutating func placementRisks(_ after: SandboxState) throws -> [PlanRisk] {
         guard before.osdMap.epoch != after.osdMap.epoch || after.pgLimit != before.pgLimit else { return [] }
-        let total = try movement(to: after.osdMap)
+        let total = try tracker.movement(to: after.osdMap)
         var problems = total.problems
         if !data.isInitial {
             problems = problems.filter { if case .sharedDomain = $0.key { true } else { false } }
-            problems.merge(try Movement(from: data.map, to: after.osdMap, data.usage).problems) {
-                $0.union($1)
-            }
+            problems.merge(try data.movement(to: after.osdMap).problems) { $0.union($1) }
         }
         let placement = PlacementRisks(
             movement: total, problems: problems, before: before, after: after, usage: usage,

@@ -5,12 +5,14 @@ import Monitor
 /// The OSDs that are known to have complete copies at a step of a plan. Data moves only while the plan waits for it.
 struct DataLocation {
     /// The map whose acting sets have the data.
-    private(set) var map: OSDMap
+    private(set) var map: OSDMap { didSet { tracker = nil } }
     private(set) var usage: ClusterUsage
     private(set) var areAllPGsClean: Bool
     private(set) var areAllPGsActive: Bool
     /// Whether the data is still where the cluster has it now.
     private(set) var isInitial = true
+    /// Nil after the data has changed its location.
+    private var tracker: MovementTracker?
 
     init(_ map: OSDMap, _ usage: ClusterUsage) {
         (self.map, self.usage) = (map, usage)
@@ -31,12 +33,19 @@ struct DataLocation {
         }
     }
 
+    /// The movement of the data from here to the up sets of a map.
+    mutating func movement(to planned: OSDMap) throws -> Movement {
+        var tracker = tracker.take() ?? MovementTracker(from: map, usage)
+        defer { self.tracker = tracker }
+        return try tracker.movement(to: planned)
+    }
+
     /// Moves all data to the up sets of a map.
     /// - Returns: the reason why the cluster cannot become clean; then nothing moves.
     mutating func recover(to planned: OSDMap) throws -> String? {
         var end = planned.withTargetPGCounts
         (end.pgTemp, end.primaryTemp) = ([:], [:])
-        let movement = try Movement(from: map, to: planned, usage)
+        let movement = try movement(to: planned)
         if movement.problems[.down] != nil { return "some PGs are down" }
         if movement.undersizedPGs > 0 {
             return "CRUSH finds too few running OSDs for \(counted(movement.undersizedPGs, "PG"))"
