@@ -50,12 +50,14 @@ public struct AuthFull: Hashable, Sendable {
     public mutating func apply(_ version: AuthVersion) throws {
         // Keys present before the first version are only bootstrap keys.
         if keys.version == 0 { keys.secrets.removeAll() }
+        var incrementals: [KeyServerData.Incremental] = []
         for change in version.changes {
             switch change {
             case .globalID(let max): maxGlobalID = max
-            case .authData(_, let data): try keys.apply(KeyServerData.Incremental.decode(from: data))
+            case .authData(_, let data): incrementals.append(try .decode(from: data))
             }
         }
+        try keys.apply(all: incrementals)
         keys.version &+= 1
     }
 }

@@ -57,42 +57,53 @@ extension KeyRing {
     /// - Parameter file: nil after a syntax error, whose position Ceph's message does not give either.
     private init(parsed file: ConfigFile?) throws(KeyRingError) {
         guard let file else { throw KeyRingError("cannot parse buffer") }
-        keys = [:]
+        var entries: [(key: AuthEntityName, value: EntityAuth)] = []
         for (section, values) in file.sections where section != "global" {
             guard let name = AuthEntityName(section) else {
                 throw KeyRingError("bad entity name in keyring: \(section)")
             }
-            for (key, value) in values where !key.isEmpty {
-                guard set(key, value, of: name) else {
+            var auth: EntityAuth?
+            for (key, value) in values where !key.isEmpty && key != "auid" {
+                var changed = auth.take() ?? EntityAuth()
+                guard Self.set(key, value, in: &changed) else {
                     throw KeyRingError(
                         "error setting modifier for [\(section)] type=\(key.replacing("_", with: " ")) val=\(value)"
                     )
                 }
+                auth = changed
             }
+            if let auth { entries.append((name, auth)) }
         }
+        keys = CephMap(inAnyOrder: entries)
     }
 
     /// Converts a key to strict base64. Ceph also reads the alphabet for URLs, and stops at the padding.
     private static func standardBase64(_ text: String) -> String {
-        let digits = String(text.prefix { $0 != "=" })
-        let padding = String(text.dropFirst(digits.count).prefix { $0 == "=" })
-        return digits.replacing("-", with: "+").replacing("_", with: "/") + padding
+        let padding = UInt8(ascii: "=")
+        let bytes = text.cephBytes
+        let end = bytes.drop { $0 != padding }.drop { $0 == padding }.startIndex
+        let standard = bytes[..<end].map { byte in
+            switch byte {
+            case UInt8(ascii: "-"): UInt8(ascii: "+")
+            case UInt8(ascii: "_"): UInt8(ascii: "/")
+            default: byte
+            }
+        }
+        return String(cephBytes: standard)
     }
 
-    private mutating func set(_ key: String, _ value: String, of name: AuthEntityName) -> Bool {
+    private static func set(_ key: String, _ value: String, in auth: inout EntityAuth) -> Bool {
         if key == "key" {
-            guard let secret = CryptoKey(base64: Self.standardBase64(value)) else { return false }
-            keys[name, default: EntityAuth()].key = secret
+            guard let secret = CryptoKey(base64: standardBase64(value)) else { return false }
+            auth.key = secret
             return true
         }
         // The parser has joined the words of `caps mon` with an underscore.
-        if key.hasPrefix("caps_"), key.utf8.count > 5 {
-            let service = String(
-                cephBytes: key.cephBytes[5...].map { $0 == UInt8(ascii: "_") ? UInt8(ascii: " ") : $0 })
-            keys[name, default: EntityAuth()].caps[service] = EntityAuth.encodeCap(value)
-            return true
-        }
-        return key == "auid"
+        guard key.hasPrefix("caps_"), key.utf8.count > 5 else { return false }
+        let service = String(
+            cephBytes: key.cephBytes[5...].map { $0 == UInt8(ascii: "_") ? UInt8(ascii: " ") : $0 })
+        auth.caps[service] = EntityAuth.encodeCap(value)
+        return true
     }
 
     /// The keyring in text format, as `ceph-authtool` and `auth get` write it.
@@ -102,7 +113,9 @@ extension KeyRing {
             text += "[\(name)]\n\tkey = \(auth.key)\n"
             if !auth.pendingKey.isEmpty { text += "\tpending key = \(auth.pendingKey)\n" }
             for (service, cap) in auth.capTexts {
-                text += "\tcaps \(service) = \"\(cap.replacing("\"", with: "\\\""))\"\n"
+                // `replacing` is slow even if it finds nothing.
+                let escaped = cap.utf8.contains(UInt8(ascii: "\"")) ? cap.replacing("\"", with: "\\\"") : cap
+                text += "\tcaps \(service) = \"\(escaped)\"\n"
             }
         }
         return text

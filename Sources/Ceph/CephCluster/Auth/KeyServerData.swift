@@ -41,6 +41,34 @@ public struct KeyServerData: Hashable, Sendable {
             rotatingSecrets = update.secrets
         }
     }
+
+    /// Applies changes in order, as ``apply(_:)`` does.
+    package mutating func apply(all incrementals: [Incremental]) throws {
+        // Each insertion moves the later entries, so sorting once is cheaper for more than a few.
+        guard incrementals.count > 32 else {
+            for incremental in incrementals { try apply(incremental) }
+            return
+        }
+        var changes: [(key: AuthEntityName, value: EntityAuth?)] = []
+        for incremental in incrementals {
+            switch incremental {
+            case .add(let name, let auth): changes.append((name, auth))
+            case .remove(let name, _): changes.append((name, nil))
+            case .nop, .setRotating: try apply(incremental)
+            }
+        }
+        var rest = secrets.elements[...]
+        var merged: [(key: AuthEntityName, value: EntityAuth)] = []
+        merged.reserveCapacity(secrets.count + changes.count)
+        for (name, auth) in CephMap(inAnyOrder: changes) {
+            while let first = rest.first, !AuthEntityName.precedes(name, first.key) {
+                if first.key != name { merged.append(first) }
+                rest.removeFirst()
+            }
+            if let auth { merged.append((name, auth)) }
+        }
+        secrets = CephMap(inAnyOrder: merged + rest)
+    }
 }
 
 extension KeyServerData: CephRecord {

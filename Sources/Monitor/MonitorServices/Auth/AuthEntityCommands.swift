@@ -45,7 +45,7 @@ struct AuthEntityCommands: AuthCommands {
         guard keyring.keys.values.allSatisfy({ !$0.caps.isEmpty }) else {
             throw CommandError(.invalid, "auth import: no caps supplied")
         }
-        for (name, auth) in keyring.keys { try service.add(.add(name, auth)) }
+        try service.add(all: keyring.keys.map { .add($0.key, $0.value) })
         return .propose(CommandReply(status: call.beforeReef("imported keyring")))
     }
 

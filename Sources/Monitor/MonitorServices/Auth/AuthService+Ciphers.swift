@@ -73,27 +73,14 @@ extension AuthService {
                 "AUTH_INSECURE_SERVICE_TICKETS", .error,
                 "Monitors are configured to issue insecure service tickets", count: 1)
         }
-        checks.addWeakKeys(of: keys)
+        checks.merge(entityHealth.weakKeys)
+        checks.addWeakRotatingKeys(of: keys)
         return checks
     }
 }
 
 extension HealthCheckMap {
-    fileprivate mutating func addWeakKeys(of keys: KeyServerData) {
-        func list(_ names: (AuthEntityName) -> Bool) -> [String] {
-            keys.secrets.filter { names($0.key) && !$0.value.key.kind.isSecure }.map {
-                "entity \($0.key) using insecure key type: \($0.value.key.kind)"
-            }
-        }
-        func add(_ code: String, _ severity: HealthStatus, _ things: String, _ detail: [String]) {
-            guard !detail.isEmpty else { return }
-            self.add(
-                code, severity, "\(detail.count) \(things) insecure key types",
-                count: Int64(detail.count), detail: detail)
-        }
-        let isClient = { (name: AuthEntityName) in name.type == .client }
-        add("AUTH_INSECURE_CLIENT_KEY_TYPE", .warning, "auth client entities with", list(isClient))
-        add("AUTH_INSECURE_SERVICE_KEY_TYPE", .error, "auth service entities with", list { !isClient($0) })
+    fileprivate mutating func addWeakRotatingKeys(of keys: KeyServerData) {
         let rotating = keys.rotatingSecrets.compactMap { service, secrets -> String? in
             guard service != EntityType.auth.rawValue,
                 let kind = secrets.secrets.map(\.value.key.kind).first(where: { !$0.isSecure })
@@ -101,6 +88,7 @@ extension HealthCheckMap {
             let name = EntityType(rawValue: service).name
             return "rotating service keys for \(name) using insecure key type: \(kind)"
         }
-        add("AUTH_INSECURE_ROTATING_SERVICE_KEY_TYPE", .warning, "rotating auth service keys using", rotating)
+        addInsecure(
+            "AUTH_INSECURE_ROTATING_SERVICE_KEY_TYPE", .warning, "rotating auth service keys using", rotating)
     }
 }

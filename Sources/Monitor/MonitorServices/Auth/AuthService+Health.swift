@@ -4,8 +4,9 @@ import CephCommon
 extension AuthService {
     /// The health checks for the keys.
     func health(of keys: KeyServerData) -> HealthCheckMap {
+        entityHealth.update(to: keys.secrets)
         var checks = weakCiphers(of: keys)
-        checks.merge(badCaps(of: keys))
+        checks.merge(entityHealth.badCaps)
         let created = newestServiceKey(of: keys)
         if let now = context.quorum.agreedTime,
             created.since(now).inSeconds > policy.serviceTicketLifetime
@@ -17,25 +18,6 @@ extension AuthService {
                     "the newest key is from \(created), and no key rotates before then; check the monitors' clocks"
                 ])
         }
-        return checks
-    }
-
-    /// `AUTH_BAD_CAPS`: capabilities that cannot be parsed.
-    private func badCaps(of keys: KeyServerData) -> HealthCheckMap {
-        // Cached, because this runs on every tick and there may be thousands of keys.
-        if let checkedCaps, checkedCaps.secrets == keys.secrets {
-            // With shared storage, the next comparison takes no time.
-            self.checkedCaps?.secrets = keys.secrets
-            return checkedCaps.checks
-        }
-        var checks = HealthCheckMap()
-        let problems = CapsValidation.problems(of: keys)
-        if !problems.isEmpty {
-            checks.add(
-                "AUTH_BAD_CAPS", .error, "\(problems.count) auth entities have invalid capabilities",
-                count: Int64(problems.count), detail: problems.flatMap(\.details))
-        }
-        checkedCaps = (keys.secrets, checks)
         return checks
     }
 }

@@ -16,8 +16,7 @@ package final class AuthService: ServiceState, PaxosService {
     package private(set) var state = AuthFull()
     /// The changes of the next version.
     package private(set) var pending: [AuthMonitorIncremental] = []
-    /// The cached capability health checks, and the keys for which they were computed.
-    var checkedCaps: (secrets: CephMap<AuthEntityName, EntityAuth>, checks: HealthCheckMap)?
+    var entityHealth = EntityHealth()
     /// The keys with the pending changes, for commands that come before these are committed.
     package private(set) var pendingKeys = KeyServerData()
     /// The monitor's own keyring file, with the key that all monitors share.
@@ -208,9 +207,12 @@ package final class AuthService: ServiceState, PaxosService {
     // MARK: Changes
 
     /// Adds a change of the keys to the next version.
-    package func add(_ change: KeyServerData.Incremental) throws {
-        try pendingKeys.apply(change)
-        pending.append(AuthMonitorIncremental(change, level: context.release))
+    package func add(_ change: KeyServerData.Incremental) throws { try add(all: [change]) }
+
+    func add(all changes: [KeyServerData.Incremental]) throws {
+        try pendingKeys.apply(all: changes)
+        let release = context.release
+        pending += changes.map { AuthMonitorIncremental($0, level: release) }
     }
 
     // MARK: Rotating keys
