@@ -19,7 +19,7 @@ struct EventsFile {
         }
         let text = try file.content(of: frame).cephText
         events = text.split(separator: "\n").compactMap { HistoryEvent(line: String($0)) }
-        let pauses = try file.frames.dropFirst().first.map(file.content)?.cephText ?? ""
+        let pauses = try file.frames.dropFirst().first.map { try file.content(of: $0) }?.cephText ?? ""
         unobserved = pauses.split(separator: "\n").compactMap(UnobservedTime.init)
         corruption = file.corruption?.description
     }

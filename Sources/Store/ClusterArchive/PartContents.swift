@@ -30,21 +30,25 @@ final class PartContents {
             return content
         }
         let source = parts[Int(part)]
-        evict(to: cacheSize - Int(clamping: source.header.contentSize))
-        let content = try source.file.content(of: source.frame)
+        let size = Int(clamping: source.header.contentSize)
+        let content = try source.file.content(of: source.frame, reusing: makeSpace(for: size))
         expansions += 1
         cache[part] = (content, uses)
         cachedBytes += content.readableBytes
         return content
     }
 
-    /// Drops the least recently used parts.
-    private func evict(to size: Int) {
-        guard cachedBytes > size else { return }
-        for (part, entry) in cache.sorted(by: { $0.value.lastUse < $1.value.lastUse })
-        where cachedBytes > size {
-            cache[part] = nil
-            cachedBytes -= entry.content.readableBytes
+    /// Drops the least recently used parts, until a new one fits.
+    /// - Returns: a dropped buffer of a similar size, if there is one. Without such reuse, the heap fragments by several frames.
+    private func makeSpace(for size: Int) -> ByteBuffer {
+        var spare = ByteBuffer()
+        guard cachedBytes > cacheSize - size else { return spare }
+        let oldestFirst = cache.sorted { $0.value.lastUse < $1.value.lastUse }.map(\.key)
+        for part in oldestFirst where cachedBytes > cacheSize - size {
+            guard let dropped = cache.removeValue(forKey: part)?.content else { continue }
+            cachedBytes -= dropped.readableBytes
+            if dropped.capacity >= size, dropped.readableBytes / 2 <= size { spare = dropped }
         }
+        return spare
     }
 }

@@ -32,20 +32,16 @@ struct ReadAhead {
     mutating func fill(_ part: UInt32, from index: Int, read: (Int) -> ByteBuffer?) {
         let members = members[part] ?? []
         let start = members.firstIndex(of: index) ?? 0
-        var free = shares[part] ?? 0
+        let share = shares[part] ?? 0
+        var free = share
         var found: [Int: ByteBuffer] = [:]
         for member in [members[start...], members[..<start]].joined() {
-            guard let value = read(member) else { continue }
+            // A value that can never fit must not keep the following ones out.
+            guard let value = read(member), value.readableBytes + Self.overhead <= share else { continue }
             free -= value.readableBytes + Self.overhead
-            if free >= 0 {
-                // A slice would keep its entire record in memory.
-                found[member] = value.withUnsafeReadableBytes { ByteBuffer(bytes: $0) }
-            } else if member == index {
-                // The reader already has this value, so the following ones may use the share.
-                free = shares[part] ?? 0
-            } else {
-                break
-            }
+            guard free >= 0 else { break }
+            // A slice would keep its entire record in memory.
+            found[member] = value.withUnsafeReadableBytes { ByteBuffer(bytes: $0) }
         }
         values[part] = found
     }

@@ -142,10 +142,10 @@ final class SegmentFile {
     }
 
     /// The concatenated records of a frame, decrypted and decompressed.
-    func content(of frame: Frame) throws -> ByteBuffer {
+    func content(of frame: Frame, reusing spare: consuming ByteBuffer = ByteBuffer()) throws -> ByteBuffer {
         try Zstandard.expand(
             keys.open(verifiedBody(of: frame), frame.header.key),
-            size: Int(clamping: frame.header.contentSize))
+            size: Int(clamping: frame.header.contentSize), reusing: spare)
     }
 
     func entries(of frame: Frame) throws -> [RecordIndexEntry] { try frame.header.readIndex(keys) }

@@ -34,14 +34,19 @@ enum Zstandard {
         return output
     }
 
-    /// - Parameter size: the expected uncompressed size. An impossible size is rejected before any
-    ///   allocation.
-    static func expand(_ frame: ByteBuffer, size: Int) throws -> ByteBuffer {
+    /// - Parameters:
+    ///   - size: the expected uncompressed size. An impossible size is rejected before any allocation.
+    ///   - spare: a buffer whose memory may hold the result.
+    static func expand(_ frame: ByteBuffer, size: Int, reusing spare: consuming ByteBuffer = ByteBuffer())
+        throws
+        -> ByteBuffer
+    {
         let (limit, isHuge) = frame.readableBytes.multipliedReportingOverflow(by: largestExpansion)
         guard size <= largest, isHuge || size <= limit else {
             throw failure("a frame of \(frame.readableBytes) bytes cannot expand to \(size) bytes")
         }
-        var output = ByteBuffer()
+        var output = consume spare
+        output.clear()
         var status = 0
         output.writeWithUnsafeMutableBytes(minimumWritableBytes: size) { space in
             status = frame.withUnsafeReadableBytes {

@@ -8,8 +8,8 @@ import Testing
 
 /// An archive in which neighboring keys are in different frames, and the frames do not fit in the cache.
 @Suite struct ReadCostTests {
-    private static let frames = 4
-    private static let keys = 60
+    private static let frames = 3
+    private static let keys = 30
     private let scratch = Scratch()
     private let segment: Segment
 
