@@ -5,6 +5,7 @@ import ClusterClient
 import Messenger
 import MonitorDaemon
 import NIOCore
+import SystemSupport
 
 /// `monctl doctor`
 struct Doctor: AsyncParsableCommand {
@@ -26,12 +27,15 @@ struct Doctor: AsyncParsableCommand {
             options.configurationPath == nil && options.monHost == nil && options.cluster == "ceph"
         let found = isUnconfigured ? OrchestratorFiles() : nil
         let keyring = options.name == "client.admin" ? found?.overrides ?? [] : []
+        Terminal.progress("doctor", whileIdle: true)
+        defer { Terminal.endProgress() }
         let host = try await HostFacts(
             file: options.configurationPath ?? found?.configuration, name: options.name,
             cluster: options.cluster,
             overrides: keyring + options.overrides,
             startCheck: StartCheck.failures)
         let diagnosis = await MonitorDiagnosis(host, isThorough: true)
+        Terminal.endProgress()
         var output = diagnosis.text
         if let format = monctl.io.structuredFormat {
             guard let style = CephFormatter.Style(rawValue: format) else {
