@@ -73,6 +73,7 @@ extension AuthService {
                 "AUTH_INSECURE_SERVICE_TICKETS", .error,
                 "Monitors are configured to issue insecure service tickets", count: 1)
         }
+        entityHealth.update(to: keys.secrets)
         checks.merge(entityHealth.weakKeys)
         checks.addWeakRotatingKeys(of: keys)
         return checks

@@ -4,8 +4,8 @@ import CephCommon
 extension AuthService {
     /// The health checks for the keys.
     func health(of keys: KeyServerData) -> HealthCheckMap {
-        entityHealth.update(to: keys.secrets)
         var checks = weakCiphers(of: keys)
+        entityHealth.update(to: keys.secrets)
         checks.merge(entityHealth.badCaps)
         let created = newestServiceKey(of: keys)
         if let now = context.quorum.agreedTime,
