@@ -16,28 +16,20 @@ import Testing
         kept = try #require(StoreProfile(store).osdMap)
         let id = try #require(kept.pools.keys.first)
         var rival = kept
-        rival.pools[id]?.createTime = .zero
+        rival.pools[id]?.createTime = UTime(seconds: 86_400, nanoseconds: 0)
         rival.poolNames[id] = "theirs"
         self.rival = rival
     }
 
-    private func seen(rivalOn holders: [Int32]) -> [SeenMap] {
-        kept.osdNumbers.map { SeenMap(osd: $0, map: holders.contains($0) ? rival : kept) }
-    }
-
-    @Test func `only the OSDs that have the lost pool are told to remove its PGs`() throws {
-        let clashes = PoolClash.all(in: kept, stored: [kept], seen: seen(rivalOn: [0]))
+    @Test func `a pool with the id of a kept one is named once, with its creation time`() {
+        let clashes = PoolClash.all(in: kept, among: [kept, rival, rival])
         #expect(clashes.map(\.dropped) == ["theirs"])
-        #expect(clashes.first?.step?.contains("On osd.0, list") == true)
+        #expect(clashes.first?.step.contains("grep -cF '1970-01-02T00:00:00.000000+0000'") == true)
     }
 
-    @Test func `a store of the other side shows a clash on OSDs that were not read`() {
-        let clashes = PoolClash.all(in: kept, stored: [kept, rival], seen: [])
-        #expect(clashes.first?.step?.contains("On each OSD that was not read") == true)
-    }
-
-    @Test func `a lost pool that no OSD has needs no step`() {
-        let clashes = PoolClash.all(in: kept, stored: [kept, rival], seen: seen(rivalOn: []))
-        #expect(clashes.map(\.step) == [nil])
+    @Test func `a renamed pool is no clash`() {
+        var renamed = kept
+        renamed.poolNames = rival.poolNames
+        #expect(PoolClash.all(in: kept, among: [renamed]) == [])
     }
 }

@@ -103,7 +103,7 @@ package enum Deployment: String, CaseIterable, Sendable {
                 "on every other host that had a monitor: \(disableCommand(["NAME"], of: rescue.monMap))",
                 at: 0)
         }
-        let clashes = rescue.poolClashes.compactMap(\.step)
+        let clashes = rescue.poolClashes.map(\.step)
         if self == .cephadm {
             // The last step consists of `ceph orch` commands, which hang until a manager runs.
             let start = "on every host, to start managers and OSDs: \(startOSDsCommand(in: rescue.monMap))"

@@ -13,8 +13,10 @@ extension Rescue {
                 .joined().compactMap { $0.type == .osd ? Int32($0.id) : nil })
     }
 
-    /// The newest osdmaps of the stores on the other sides.
-    private var rivalMaps: [OSDMap] { inputs.leftOut.compactMap(\.newestOSDMap) }
+    /// The newest osdmaps of the stores and OSDs on the other sides.
+    private var rivalMaps: [OSDMap] {
+        inputs.leftOut.compactMap(\.newestOSDMap) + inputs.otherOSDs.map(\.map)
+    }
 
     /// OSDs that were up in the newest map of any side, and whose own maps are not among the inputs. They may have seen other
     /// maps, with pools that this store does not know.
@@ -27,8 +29,8 @@ extension Rescue {
     }
 
     package var poolClashes: [PoolClash] {
-        let chosen = (inputs.old + inputs.maps).compactMap(\.newestOSDMap)
-        return PoolClash.all(in: osdMap, stored: chosen + rivalMaps, seen: inputs.seen + inputs.otherOSDs)
+        let chosen = (inputs.old + inputs.maps).compactMap(\.newestOSDMap) + inputs.seen.map(\.map)
+        return PoolClash.all(in: osdMap, among: chosen + rivalMaps)
     }
 
     /// The hosts of ``unreadOSDs``, as far as old stores record them.
