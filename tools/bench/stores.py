@@ -1,6 +1,7 @@
 """Stores that a real ceph-mon has filled with untrimmed osdmaps."""
 
 import json
+import os
 import shutil
 from pathlib import Path
 
@@ -27,6 +28,18 @@ with rados.Rados(conffile="") as cluster:
 def size_of(store: Path) -> int:
     """The bytes of a data directory's database."""
     return sum(path.stat().st_size for path in (store / "store.db").iterdir() if path.is_file())
+
+
+def _link_or_copy(source: str, target: str) -> None:
+    """Table files are immutable, so they are hard-linked."""
+    if source.endswith((".ldb", ".sst")):
+        os.link(source, target)
+    else:
+        shutil.copyfile(source, target)
+
+
+def copy_store(store: Path, target: Path) -> None:
+    shutil.copytree(store, target, copy_function=_link_or_copy)
 
 
 def grow(store: Path, size: int, engine: str, root: Root, scratch: Path, monbench: Path) -> None:
