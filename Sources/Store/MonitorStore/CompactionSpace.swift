@@ -47,7 +47,8 @@ package final class CompactionSpace: Sendable {
     func noteFullCompaction() { shortages.withLock { $0 = nil } }
 
     var shortage: StoreError {
-        let (size, free) = (DatabaseDirectory.size(of: database), DiskSpace(of: database)?.free ?? 0)
+        let size = DatabaseDirectory.size(of: database)
+        let free = DiskSpace(of: database)?.free ?? 0
         return StoreError(
             .inputOutput,
             "cannot compact \(database): \(Errno.noSpace) (the store has \(CephUnits.bytes(size)), and "

@@ -6,7 +6,10 @@ package struct DiskSpace: Sendable {
     package let total: UInt64
     package let free: UInt64
 
-    package init(total: UInt64, free: UInt64) { (self.total, self.free) = (total, free) }
+    package init(total: UInt64, free: UInt64) {
+        self.total = total
+        self.free = free
+    }
 
     /// Reads the space of the file system that holds `directory`. Fails if `statvfs` does, or reports no blocks.
     package init?(of directory: String) {

@@ -32,7 +32,9 @@ final class LevelDBSuccession: Sendable {
     private let writes: Mutex<Writes>
 
     init(path: String, options: LevelDBOptions, fault: CompactionFault) throws {
-        (self.path, self.options, self.fault) = (path, options, fault)
+        self.path = path
+        self.options = options
+        self.fault = fault
         let logs = options.paranoid ? try LogReplayCheck.run(on: path) : nil
         try logs?.trimTornTails()
         writes = Mutex(Writes(sequence: logs?.snapshot.snapshot.lastSequence ?? 0))

@@ -29,8 +29,11 @@ package struct LiveData {
     }
 
     package var bytesByPrefix: [String: UInt64] {
+        // Each prefix ends where the next begins.
         let ends = starts.dropFirst().map(\.offset) + [bytes]
-        let sizes = zip(starts, ends).map { (String(cephBytes: $0.prefix.dropLast()), $1 - $0.offset) }
+        let sizes = zip(starts, ends).map { start, end in
+            (String(cephBytes: start.prefix.dropLast()), end - start.offset)
+        }
         return Dictionary(sizes, uniquingKeysWith: +)
     }
 

@@ -8,7 +8,7 @@ extension MonitorDirectory {
     /// - Throws: ``StoreError``. If it `isOutOfSpace`, every value is unchanged.
     package func compactByEngine(from: [UInt8]?, to: [UInt8]?, options: StoreOptions) throws {
         let space = CompactionSpace(database: database)
-        guard DiskSpace(of: database)?.free ?? .max > CompactionSpace.headroom else { throw space.shortage }
+        if let free = DiskSpace(of: database)?.free, free <= CompactionSpace.headroom { throw space.shortage }
         do {
             switch engine {
             // LevelDB makes small steps by itself.

@@ -48,7 +48,9 @@ package final class OverlayStore: KeyValueStore {
         private let hidden: Set<[UInt8]>
 
         init(base: any StoreCursor, written: any StoreCursor, hidden: Set<[UInt8]>) {
-            (self.base, self.written, self.hidden) = (base, written, hidden)
+            self.base = base
+            self.written = written
+            self.hidden = hidden
         }
 
         private var first: any StoreCursor {

@@ -135,9 +135,9 @@ public struct RocksDBOptions: Sendable {
 
     /// The value of an entry in ``settings``.
     func setting(_ name: String) -> String? {
-        entries.last { Self.name(of: $0) == name }.map {
-            String($0.drop { $0 != "=" }.dropFirst().filter { !$0.isCephSpace })
-        }
+        guard let entry = entries.last(where: { Self.name(of: $0) == name }) else { return nil }
+        let afterEqualsSign = entry.drop { $0 != "=" }.dropFirst()
+        return String(afterEqualsSign.filter { !$0.isCephSpace })
     }
 
     /// Whether ``settings`` turns a flag on.

@@ -51,7 +51,8 @@ public final class SalvagedStore {
         private let pass: (DatabaseCursor) -> Void
 
         init(_ cursor: DatabaseCursor, pass: @escaping (DatabaseCursor) -> Void) {
-            (self.cursor, self.pass) = (cursor, pass)
+            self.cursor = cursor
+            self.pass = pass
         }
 
         var isValid: Bool { cursor.isValid }

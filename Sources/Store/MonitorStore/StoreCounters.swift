@@ -18,7 +18,8 @@ public final class StoreCounters: Sendable {
     package let compactionFault = CompactionFault()
 
     init(_ engine: StoreEngine, database: String) {
-        (self.engine, compactionSpace) = (engine, CompactionSpace(database: database))
+        self.engine = engine
+        compactionSpace = CompactionSpace(database: database)
     }
 
     /// The counters of the section `leveldb` or `rocksdb` in `perf dump`.

@@ -8,11 +8,12 @@ extension StoreError {
     /// Whether a failed read means that data may be gone. A bad sector or a missing table does; a lack of memory,
     /// descriptors or permissions does not.
     package var meansLostData: Bool {
-        kind == .corruption || kind == .inputOutput && (code == .ioError || code == .noSuchFileOrDirectory)
+        if kind == .corruption { return true }
+        return kind == .inputOutput && (code == .ioError || code == .noSuchFileOrDirectory)
     }
 
     /// Whether a block has a bad checksum, or the disk has failed to read it. A failed write is neither.
-    package var isUnreadableBlock: Bool { kind == .corruption || code == .ioError && isFailedRead }
+    package var isUnreadableBlock: Bool { kind == .corruption || (code == .ioError && isFailedRead) }
 
     /// Whether the data itself is wrong. An I/O error says nothing about the data, and may pass.
     package var provesCorruption: Bool { kind == .corruption && code != .ioError }

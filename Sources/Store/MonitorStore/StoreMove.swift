@@ -89,7 +89,7 @@ package final class StoreMove {
         guard MoveRecord.isScratchCopy(source) else { return try step { DatabaseDirectory.remove(source) } }
         let holder = FileSystem.parent(of: source)
         // A copy of the data directory has the same record, and the original still needs the source.
-        guard try FileSystem.text(of: "\(holder)/home") ?? homeMark == homeMark else { return }
+        if let mark = FileSystem.text(of: "\(holder)/home"), try mark != homeMark { return }
         try step { DatabaseDirectory.remove(source) }
         try? FileSystem.remove("\(holder)/home")
         try? FileSystem.removeDirectory(holder)

@@ -17,7 +17,9 @@ package struct SyncedWrites {
         guard let numbers = StoreGeneration(ofDatabase: database)?.numbers(in: note),
             let sequence = numbers.first
         else { return nil }
-        (self.sequence, log) = (sequence, numbers.dropFirst().first { $0 != 0 })
+        self.sequence = sequence
+        // No log has the number 0.
+        log = numbers.dropFirst().first { $0 != 0 }
     }
 
     /// Describes the synced writes that a database has lost; nil if it has them all.
@@ -35,10 +37,12 @@ package struct SyncedWrites {
 
     /// Whether every synced write comes before a hole.
     package func precede(_ hole: LogHole) -> Bool {
-        hole.lastSequence.map { $0 >= sequence } ?? (log ?? 0 < hole.number)
+        if let lastBeforeHole = hole.lastSequence { return sequence <= lastBeforeHole }
+        return (log ?? 0) < hole.number
     }
 
     private func isLogNeeded(by files: DatabaseSnapshot) -> Bool {
-        log.map { $0 >= files.oldestLogNumber } ?? false
+        guard let log else { return false }
+        return log >= files.oldestLogNumber
     }
 }
