@@ -26,10 +26,6 @@ let optimizedInDebug: [SwiftSetting] = [
         ["-O", "-assert-config", "Debug"],
         .when(configuration: .debug, traits: ["OptimizedTests", "Optimized"]))
 ]
-let faultInjection: [SwiftSetting] = [
-    .define("FAULT_INJECTION", .when(configuration: .debug)),
-    .define("FAULT_INJECTION", .when(configuration: .release, traits: ["FaultInjection"])),
-]
 
 let package = Package(
     name: "swift-ceph-mon",
@@ -50,7 +46,6 @@ let package = Package(
         .trait(
             name: "OptimizedTests",
             description: "Debug builds optimize the encoder and the simulator, and keep their assertions."),
-        .trait(name: "FaultInjection", description: "Release builds have the bugs that monsim can inject."),
         // Keep the default at one trait. SwiftPM passes several to the compiler in random order, and each change of order
         // recompiles the whole package.
         .trait(name: "Optimized", description: "Has the effects of UncheckedExclusivity and OptimizedTests."),
@@ -155,7 +150,7 @@ let package = Package(
             dependencies: [
                 "CephCluster", "CephCommon", "CephEncoding", "CephMessages", "MonitorStore", deque, nio,
             ],
-            path: "Sources/Monitor/Consensus", exclude: ["quorum.pml"], swiftSettings: faultInjection),
+            path: "Sources/Monitor/Consensus", exclude: ["quorum.pml"]),
         .target(
             name: "CephCommands",
             dependencies: ["ByteText", "CephCluster", "CephCommon", "CephEncoding", nio],
@@ -220,7 +215,7 @@ let package = Package(
                 heap, nio,
             ], path: "Sources/Monitor/MonitorSimulation",
             resources: [.embedInCode("Resources/trace.html")],
-            swiftSettings: optimizedInDebug + faultInjection),
+            swiftSettings: optimizedInDebug),
         .target(
             name: "Messenger",
             dependencies: [
@@ -271,7 +266,7 @@ let package = Package(
         .executableTarget(
             name: "monsim",
             dependencies: [
-                "BuildIdentity", "CTCMalloc", "Consensus", "Monitor", "MonitorSimulation", argumentParser,
+                "BuildIdentity", "CTCMalloc", "MonitorSimulation", argumentParser,
             ],
             path: "Sources/Programs/monsim"),
         .executableTarget(

@@ -72,7 +72,9 @@ package struct ReleaseRequirements {
         _ release: CephRelease, _ monitors: MonFeatures, _ store: CompatSet.Feature,
         _ connections: CephFeatures
     ) {
-        (self.release, self.monitors, self.store) = (release, monitors, store)
+        self.release = release
+        self.monitors = monitors
+        self.store = store
         self.connections = connections
     }
 

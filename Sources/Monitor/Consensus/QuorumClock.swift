@@ -8,11 +8,14 @@ struct QuorumClock {
     private var nextTick = Duration.zero
 
     func time(at now: Duration) -> Duration {
-        elapsed + (runningSince.map { max(min(now, nextTick) - $0, .zero) } ?? .zero)
+        guard let runningSince else { return elapsed }
+        let runningUntil = min(now, nextTick)
+        return elapsed + max(runningUntil - runningSince, .zero)
     }
 
     mutating func run(_ isRunning: Bool, at now: Duration) {
-        (elapsed, runningSince) = (time(at: now), isRunning ? now : nil)
+        elapsed = time(at: now)
+        runningSince = isRunning ? now : nil
     }
 
     mutating func expectTick(after interval: Duration, at now: Duration) {

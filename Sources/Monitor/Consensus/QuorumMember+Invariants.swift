@@ -6,7 +6,8 @@ extension QuorumMember {
     /// invariant logs the reason and exits before it writes or sends anything. The other monitors then form a
     /// quorum without it, or wait. Both outcomes are recoverable, unlike committed history that has diverged.
     ///
-    /// These checks never fail while the surrounding code is correct. They guard against future changes to it.
+    /// These checks never fail while the surrounding code is correct, and often repeat a condition that it has just tested.
+    /// They guard against future changes to it.
     /// - Parameters:
     ///   - invariant: a statement of the invariant.
     ///   - found: a description of the actual state.
@@ -17,19 +18,5 @@ extension QuorumMember {
         if environment.shouldContinue(afterViolating: reason) { return true }
         fail(reason)
         return false
-    }
-
-    /// Whether the simulator has injected this bug. Without `FAULT_INJECTION` the result is a constant, so the
-    /// compiler removes the bugs.
-    ///
-    /// Write each use as a statement of its own, `if hasFault(…) { … }`, never as part of another condition.
-    /// The code without these statements is then the correct algorithm.
-    @inline(__always)
-    package func hasFault(_ fault: InjectedFault) -> Bool {
-        #if FAULT_INJECTION
-            !faults.isEmpty && faults.contains(fault)
-        #else
-            false
-        #endif
     }
 }

@@ -12,9 +12,10 @@ package struct MonitorPeer {
     package init(
         connection: ConnectionID, number: Int, addresses: EntityAddressVector, features: CephFeatures
     ) {
-        (self.connection, self.number, self.addresses, self.features) = (
-            connection, number, addresses, features
-        )
+        self.connection = connection
+        self.number = number
+        self.addresses = addresses
+        self.features = features
     }
 }
 
@@ -121,8 +122,8 @@ extension QuorumMember {
     private func receiveElection(_ message: MMonElection, from peer: MonitorPeer) {
         if message.op == .propose, rank(of: peer) != nil { prober.heardProposal() }
         guard state != .probing, state != .synchronizing, state != .initializing else { return }
-        // The message waits for the write, but the quorum has ended already.
-        if message.epoch > electionEpoch, isStalled, rank(of: peer).map(quorum.contains) == true {
+        // During a stall, the message must wait for the write. But a member in a later epoch shows that the quorum has ended.
+        if message.epoch > electionEpoch, isStalled, let sender = rank(of: peer), quorum.contains(sender) {
             startElection()
         }
         paxos.writer.whenIdle { [self] in
@@ -138,7 +139,8 @@ extension QuorumMember {
     /// other messages between monitors are repeated after a timeout.
     package func needsEveryMessage(to addresses: EntityAddressVector) -> Bool {
         guard let peer = rank(of: addresses) else { return false }
-        return isLeader ? quorum.contains(peer) : isPeon && peer == leader
+        if isLeader { return quorum.contains(peer) }
+        return isPeon && peer == leader
     }
 
     /// Handles a broken connection to or from another monitor.
@@ -158,7 +160,7 @@ extension QuorumMember {
         let legacy = addresses.addresses.count == 1 ? addresses.legacy : nil
         return monmap.ranks.firstIndex { name in
             guard let known = monmap.monitors[name]?.publicAddresses else { return false }
-            return known == addresses || legacy != nil && known.legacy == legacy
+            return known == addresses || (legacy != nil && known.legacy == legacy)
         }
     }
 }

@@ -23,10 +23,6 @@ package final class QuorumMember {
     package private(set) var prefixesWithCounters: Set = [StorePrefix.paxos]
     /// Whether the member leads without a majority. Only a sandbox, which has no peers and no disk, may set this.
     package var leadsAlone = false
-    #if FAULT_INJECTION
-        /// The bugs that the simulator has injected.
-        package var faults: Set<InjectedFault> = []
-    #endif
 
     package private(set) var state = MemberState.initializing
     package private(set) var quorumState = QuorumState()
@@ -43,19 +39,19 @@ package final class QuorumMember {
     private var clock = QuorumClock()
 
     package private(set) lazy var paxos = Paxos(member: self)
-    package private(set) lazy var elector = Elector(member: self, paxos: paxos)
-    package private(set) lazy var prober = Prober(member: self)
+    package private(set) lazy var elector = Elector(member: self, paxos: paxos, peers: peers)
+    package private(set) lazy var prober = Prober(member: self, ownEntry: ownEntry, sync: sync)
     package private(set) lazy var ownEntry = OwnMonMapEntry(member: self)
-    package private(set) lazy var elections = ElectionCoordinator(member: self)
+    package private(set) lazy var elections = ElectionCoordinator(member: self, elector: elector)
     package private(set) lazy var timeCheck = TimeCheck(member: self)
     package private(set) lazy var scrub = StoreScrub(member: self)
-    package private(set) lazy var storeFault = StoreFault(member: self)
+    package private(set) lazy var storeFault = StoreFault(member: self, repair: repair)
     private(set) lazy var sync = StoreSync(member: self)
     private(set) lazy var peers = PeerWatch(member: self)
-    private(set) lazy var slowDisk = SlowDiskFailover(member: self)
-    private(set) lazy var slowPeers = SlowPeers(member: self)
+    private(set) lazy var slowDisk = SlowDiskFailover(member: self, permits: permits)
+    private(set) lazy var slowPeers = SlowPeers(member: self, peers: peers)
     private(set) lazy var permits = Permits(member: self)
-    private(set) lazy var repair = PlannedRepair(member: self)
+    private(set) lazy var repair = PlannedRepair(member: self, permits: permits)
     /// Set while this monitor only copies a peer's store, to replace its corrupt one.
     private(set) var rebuild: StoreResync?
 
@@ -63,7 +59,10 @@ package final class QuorumMember {
         name: String, monmap: MonMap, environment: any ConsensusEnvironment, tunables: ConsensusTunables,
         delegate: any ConsensusDelegate
     ) {
-        (self.name, self.monmap, self.environment, self.tunables) = (name, monmap, environment, tunables)
+        self.name = name
+        self.monmap = monmap
+        self.environment = environment
+        self.tunables = tunables
         self.delegate = delegate
         addressesByRank = monmap.addressesByRank
         encodedMonMap = CephEncoder.encode(monmap, level: monmap.level)
@@ -78,7 +77,6 @@ package final class QuorumMember {
         hasEverJoined = try environment.store.value(of: .joined) != nil
         try featureRequirements.load(from: environment.store, monmap: monmap, program: program)
         try elector.load()
-        if hasFault(.resumeHalfSync) { return true }
         return try !sync.needsFullSync()
     }
 
@@ -108,7 +106,7 @@ package final class QuorumMember {
 
     /// Makes this member do nothing but copy a peer's store. Must be called before it starts.
     package func rebuildStore(advice: String, canGoBack: Bool) {
-        rebuild = StoreResync(member: self, advice: advice, canGoBack: canGoBack)
+        rebuild = StoreResync(member: self, sync: sync, advice: advice, canGoBack: canGoBack)
     }
 
     /// Plans another attempt to replace the store, after ``StoreChange/abandoned``.
@@ -230,6 +228,21 @@ package final class QuorumMember {
         change(to: .electing)
     }
 
+    /// Enters the quorum that an election has formed, and resets the components for it.
+    func joinQuorum(_ outcome: ElectionOutcome) {
+        enter(outcome)
+        peers.quorumFormed()
+        prober.quorumFormed()
+        permits.quorumFormed()
+        sync.quorumFormed()
+    }
+
+    /// Starts a new leader's comparisons of the members' clocks and stores.
+    func startLeaderChecks() {
+        if monmap.count > 1 { timeCheck.start() }
+        scrub.schedule()
+    }
+
     /// Becomes the leader or a peon.
     func enter(_ outcome: ElectionOutcome) {
         let hasWon = outcome.leader == rank
@@ -251,10 +264,14 @@ package final class QuorumMember {
 
     // MARK: The monmap
 
-    func changeRank(to new: Int) {
-        environment.log(0, .mon, "my rank is now \(new) (was \(rank))")
-        rank = new
-        environment.rankChanged(to: new)
+    /// Takes the rank that the monmap gives this monitor. The connectivity scores may still have an older one.
+    func adoptRank(_ new: Int) {
+        if new != rank {
+            environment.log(0, .mon, "my rank is now \(new) (was \(rank))")
+            rank = new
+            environment.rankChanged(to: new)
+        }
+        _ = elector.tracker.rankChanged(to: Int32(clamping: new))
     }
 
     /// Sets the CRUSH location that the monmap is to adopt.
@@ -281,7 +298,8 @@ package final class QuorumMember {
     func replaceMap(_ map: MonMap) {
         ownEntry.noteMove(to: map)
         let old = monmap
-        (monmap, addressesByRank) = (map, map.addressesByRank)
+        monmap = map
+        addressesByRank = map.addressesByRank
         encodedMonMap = CephEncoder.encode(map, level: map.level)
         featureRequirements.monmapChanged(to: map)
         if map.epoch > old.epoch { elector.removeRanks(of: map) }
@@ -315,7 +333,10 @@ package final class QuorumMember {
         _ transaction: StoreTransaction, sync: Bool = true, done: @escaping () -> Void = {}
     ) {
         environment.submit(transaction, sync: sync) { [self] error in
-            turn { if let error { fail("cannot write to the store: \(error)") } else { done() } }
+            turn {
+                if let error { return fail("cannot write to the store: \(error)") }
+                done()
+            }
         }
     }
 }

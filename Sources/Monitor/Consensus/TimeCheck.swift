@@ -33,8 +33,11 @@ package final class TimeCheck: MemberComponent {
     /// Stops at the end of a quorum (`timecheck_finish`).
     func stop() {
         timer.cancel()
-        (round, roundsWithSkew) = (0, 0)
-        (skews, latencies, waiting) = ([:], [:], [:])
+        round = 0
+        roundsWithSkew = 0
+        skews = [:]
+        latencies = [:]
+        waiting = [:]
     }
 
     /// On the leader: the time of day on which a majority agrees, or else its own; nil until the clocks are compared.
@@ -42,7 +45,9 @@ package final class TimeCheck: MemberComponent {
         guard member.isLeader else { return nil }
         // Seconds do not matter to an expiry, and a slow link makes the measurement less exact than `mon_clock_drift_allowed`.
         guard let skew = majoritySkew(within: member.tunables.lease) else {
-            return max(skews.count, 1) == member.quorum.count ? environment.now : nil
+            // A quorum of one compares no clocks.
+            let areAllCompared = max(skews.count, 1) == member.quorum.count
+            return areAllCompared ? environment.now : nil
         }
         // The skews stay valid when the leader's wall clock is stepped.
         let elapsed = environment.monotonicTime - roundStarted.monotonic
@@ -50,17 +55,24 @@ package final class TimeCheck: MemberComponent {
     }
 
     /// Compares the clocks again if the leader's was stepped, or if too few peons have replied.
-    func tick() { if member.isLeader, wasStepped(since: roundStarted) || agreedTime == nil { startRound() } }
+    func tick() {
+        guard member.isLeader else { return }
+        if wasStepped(since: roundStarted) || agreedTime == nil { startRound() }
+    }
 
     private func wasStepped(since start: (wall: UTime, monotonic: Duration)) -> Bool {
-        abs((environment.now.since(start.wall) - (environment.monotonicTime - start.monotonic)).inSeconds)
-            >= 0.5
+        let byWallClock = environment.now.since(start.wall)
+        let byMonotonicClock = environment.monotonicTime - start.monotonic
+        return abs((byWallClock - byMonotonicClock).inSeconds) >= 0.5
     }
 
     /// The skew of a majority whose clocks agree, relative to the leader.
     private func majoritySkew(within tolerance: Duration) -> Double? {
-        ([0] + skews.values).first { one in
-            skews.count { abs($0.value - one) <= tolerance.inSeconds } >= monmap.majority
+        // The leader's own clock is tried first.
+        let candidates = [0] + skews.values
+        return candidates.first { candidate in
+            let agreeing = skews.count { abs($0.value - candidate) <= tolerance.inSeconds }
+            return agreeing >= monmap.majority
         }
     }
 
@@ -77,7 +89,8 @@ package final class TimeCheck: MemberComponent {
 
     /// Adds `MON_CLOCK_SKEW` to the health checks if any monitor's clock is skewed.
     package func check(_ next: inout HealthCheckMap) {
-        var (names, detail): ([String], [String]) = ([], [])
+        var names: [String] = []
+        var detail: [String] = []
         let reference = majoritySkew(within: member.tunables.clockDriftAllowed) ?? 0
         for (rank, skew) in skews {
             guard let warning = warning(about: skew - reference),
@@ -96,7 +109,8 @@ package final class TimeCheck: MemberComponent {
     /// Warns of a lease message whose sender's clock is ahead. The interval between warnings grows exponentially.
     func checkStamp(of message: MMonPaxos, from peer: Int) {
         guard message.op == .lease || message.op == .leaseAck else { return }
-        let (lead, now) = (message.sentTimestamp.since(environment.now), environment.monotonicTime)
+        let lead = message.sentTimestamp.since(environment.now)
+        let now = environment.monotonicTime
         guard lead > member.tunables.clockDriftAllowed else { return }
         let factor = max(member.tunables.options.float(.mon_clock_drift_warn_backoff), 1)
         let pause = repeatElement(factor, count: min(futureWarnings.count, 64)).reduce(1, *)
@@ -139,18 +153,21 @@ package final class TimeCheck: MemberComponent {
                 toRank: peer)
         case .pong where member.isLeader: handlePong(message, from: peer)
         case .report where member.isPeon && peer == member.leader:
-            (round, skews, latencies) = (message.round, message.skews, message.latencies)
+            round = message.round
+            skews = message.skews
+            latencies = message.latencies
         default: break
         }
     }
 
     private func handlePong(_ message: MTimeCheck2, from peer: Int) {
         guard message.round == round, let asked = waiting.removeValue(forKey: peer) else { return }
-        let (wall, monotonic) = (environment.now, environment.monotonicTime)
+        let wall = environment.now
+        let elapsed = (environment.monotonicTime - asked.monotonic).inSeconds
         // If this monitor's wall clock was stepped since the ping, the measurement is invalid.
-        let elapsed = (monotonic - asked.monotonic).inSeconds
         guard !wasStepped(since: asked) else { return startRound() }
         let rank = Int32(clamping: peer)
+        // The latency is a moving average, with Ceph's weights.
         latencies[rank] = latencies[rank].map { $0 * 0.8 + elapsed * 0.2 } ?? elapsed
         // Network delay is indistinguishable from skew, so only the part beyond the round trip counts.
         let difference = message.timestamp.since(wall).inSeconds

@@ -16,8 +16,7 @@ package final class ServiceSet {
     package private(set) lazy var monMaps = MonMapService(context: context)
     package private(set) lazy var keyValues = KeyValueService(context: context)
     package private(set) lazy var auth = AuthService(
-        context: context, monMaps: monMaps, acceptsClients: { [sessions] in !sessions.isOutForTooLong },
-        hasFault: observations.hasFault)
+        context: context, monMaps: monMaps, acceptsClients: { [sessions] in !sessions.isOutForTooLong })
     package private(set) lazy var osdMaps: OSDMapService = OSDMapService(
         context: context,
         .init(

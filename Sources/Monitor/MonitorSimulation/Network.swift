@@ -75,7 +75,8 @@ final class Network {
     var isOpen: Bool { blocked.isEmpty }
 
     func openAll() {
-        (blocked, rejecting) = ([], [])
+        blocked = []
+        rejecting = []
         let waiting = stuck.sorted { $0.key < $1.key }.flatMap(\.value)
         stuck = [:]
         for action in waiting { action() }
@@ -121,7 +122,8 @@ final class Network {
     }
 
     private func transmit(_ message: MessageEnvelope, _ process: SimulatedProcess, _ host: SimulatedHost) {
-        let (from, to) = (process.host.index, host.index)
+        let from = process.host.index
+        let to = host.index
         simulation.note(.sent(from, to, message.body))
         if simulation.drops(message.body, from, to) || chance(loss) {
             return simulation.note(.lost(from, to, message.body))
@@ -136,7 +138,8 @@ final class Network {
     private func deliver(
         _ message: MessageEnvelope, _ process: SimulatedProcess, _ host: SimulatedHost, at time: Int64
     ) {
-        let (from, to) = (process.host.index, host.index)
+        let from = process.host.index
+        let to = host.index
         simulation.schedule(at: time) { [self] in
             guard !isBlocked(from, to) else {
                 guard keepsStuck else { return simulation.note(.lost(from, to, message.body)) }
@@ -215,7 +218,8 @@ final class Network {
         guard let host = simulation.host(at: addresses) else {
             return process.wake(at: simulation.now + 1_000_000) { completion(.unknown) }
         }
-        let (from, to) = (process.host.index, host.index)
+        let from = process.host.index
+        let to = host.index
         let there = simulation.now + Int64.random(in: delay, using: &random)
         simulation.schedule(at: there) { [self] in
             if rejecting.contains(to) { return process.wake(at: simulation.now) { completion(.refused) } }

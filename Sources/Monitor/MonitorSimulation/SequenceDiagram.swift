@@ -101,7 +101,8 @@ struct SequenceDiagram {
     }
 
     private mutating func arrow(_ time: String, _ from: Int, _ to: Int, _ label: String, _ color: String) {
-        let (start, end) = (x(from), x(to))
+        let start = x(from)
+        let end = x(to)
         let tip = end > start ? -7 : 7
         row(
             time,

@@ -115,7 +115,8 @@ final class SimulatedClient {
 
     private func detach() {
         if let process, let connection { simulation.network.disconnect(connection, from: process) }
-        (process, connection) = (nil, nil)
+        process = nil
+        connection = nil
     }
 
     func receive(_ message: MessageEnvelope, from process: SimulatedProcess) {

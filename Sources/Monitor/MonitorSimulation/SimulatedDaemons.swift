@@ -10,7 +10,8 @@ final class SimulatedDaemons {
     static var options: MonitorOptions { MonitorOptions(["mds_beacon_mon_down_grace": "30"]) }
     /// The grace, the allowance for a young quorum, and two ticks.
     private static let limit = 30 + 10 + 10
-    private static let (dying, surviving): (UInt64, UInt64) = (1, 2)
+    private static let dying: UInt64 = 1
+    private static let surviving: UInt64 = 2
 
     private unowned let simulation: Simulation
     private var connections: [EntityName: ConnectionID] = [:]

@@ -39,7 +39,8 @@ final class SimulatedDisk: KeyValueReader {
             case .put(let key, let value): set(key, value, &undo)
             case .erase(let key): if values[key] != nil { set(key, nil, &undo) }
             case .eraseRange(let prefix, let start, let end):
-                let (from, to) = (StoreKey(prefix, start).combined, StoreKey(prefix, end).combined)
+                let from = StoreKey(prefix, start).combined
+                let to = StoreKey(prefix, end).combined
                 for (key, name) in order()
                 where !key.lexicographicallyPrecedes(from) && key.lexicographicallyPrecedes(to) {
                     set(name, nil, &undo)
@@ -121,7 +122,8 @@ final class SimulatedDisk: KeyValueReader {
         func seekToFirst() { go(to: 0) }
 
         func seek(_ wanted: [UInt8]) {
-            var (low, high) = (0, keys.count)
+            var low = 0
+            var high = keys.count
             while low < high {
                 let middle = (low + high) / 2
                 if keys[middle].key.lexicographicallyPrecedes(wanted) {

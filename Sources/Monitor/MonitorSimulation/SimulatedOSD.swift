@@ -35,7 +35,9 @@ final class SimulatedOSD {
     /// Exchanges heartbeats and reports to a monitor. Called every two seconds.
     func heartbeat(at now: Int64) {
         guard isRunning else {
-            (lastHeard, reported, session) = ([:], [], nil)
+            lastHeard = [:]
+            reported = []
+            session = nil
             return
         }
         for peer in sites.osds where peer.isRunning && sites.isLinked(site, peer.site) {

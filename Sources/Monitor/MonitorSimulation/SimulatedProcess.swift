@@ -49,9 +49,6 @@ final class SimulatedProcess: Environment {
         monitor.member.program = host.program
         monitor.tunables = simulation.plan.tunables
         monitor.listeningAddresses = host.addresses
-        #if FAULT_INJECTION
-            monitor.member.faults = simulation.plan.faults
-        #endif
         if host.isRebuilding { monitor.rebuildStore(advice: "repair a store", canGoBack: host.canGoBack) }
         if host.hasPostponedRepair { monitor.member.postponeRepair() }
         try monitor.load()
@@ -154,8 +151,11 @@ final class SimulatedProcess: Environment {
             host.hasPostponedRepair = true
             simulation.returnToKeptStore(of: host)
         case .rebuilt:
-            (host.isRebuilding, host.isStoreIntact, host.canGoBack) = (false, false, false)
-            (host.hasLatentCorruption, host.hasPostponedRepair) = (false, false)
+            host.isRebuilding = false
+            host.isStoreIntact = false
+            host.canGoBack = false
+            host.hasLatentCorruption = false
+            host.hasPostponedRepair = false
         }
         simulation.restart(self)
     }
@@ -206,7 +206,8 @@ final class SimulatedProcess: Environment {
         if host.isDiskFull { return completion(StoreError(.inputOutput, "no space left on device")) }
         if sync, host.failsNextSync {
             // The bytes may or may not have reached the disk. The next process syncs whatever it finds.
-            (host.failsNextSync, hasDiskFailed) = (false, true)
+            host.failsNextSync = false
+            hasDiskFailed = true
             if Bool.random(using: &random) { apply(transaction, sync: true) }
             return completion(StoreError(.inputOutput, "Input/output error"))
         }
@@ -270,7 +271,8 @@ final class SimulatedProcess: Environment {
     func release() {
         monitor?.operations.stop()
         monitor = nil
-        (timers, writes) = ([:], [])
+        timers = [:]
+        writes = []
     }
 
     // MARK: Network

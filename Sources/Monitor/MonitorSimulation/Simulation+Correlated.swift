@@ -64,7 +64,7 @@ extension Simulation {
     /// Makes a run of the same faults with Ceph's leases and timeouts, and without self-repair.
     func makeReference() -> Simulation? {
         var passive = plan
-        (passive.faults, passive.usesLeases) = ([], true)
+        passive.usesLeases = true
         passive.events.removeAll { $0.kind == .wrongClock }
         passive.tunables = MonitorTunables(
             MonitorOptions([
@@ -111,7 +111,8 @@ extension SimulationPlan {
     package init(correlatedSeed seed: UInt64, monitors: Int, clients: Int = 3) {
         self.init(seed: seed, monitors: monitors, seconds: Int(Self.settlingTime) + 35, clients: clients)
         var random = SeededRandom(seed: seed &* 4999 &+ 3)
-        (comparesAvailability, isStretched) = (true, monitors == 5 && Bool.random(using: &random))
+        comparesAvailability = true
+        isStretched = monitors == 5 && Bool.random(using: &random)
         let kinds: [PlannedFault.Kind] = [
             .sharedSlowSyncs, .sharedSlowSyncs, .passingReadErrors, .latentCorruption, .reject, .latency,
             .stalledDisk, .crash, .stalls, .wrongClock, .oneWay, .rejectInbound,
@@ -129,7 +130,9 @@ extension SimulationPlan {
             events.append(fault)
             guard kind == .latentCorruption else { continue }
             // Another monitor then needs a copy.
-            (fault.kind, fault.host, fault.span) = (.logHole, (fault.host + 1) % monitors, 1_000_000_000)
+            fault.kind = .logHole
+            fault.host = (fault.host + 1) % monitors
+            fault.span = 1_000_000_000
             events.append(fault)
         }
     }

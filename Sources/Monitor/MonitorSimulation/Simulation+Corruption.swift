@@ -50,14 +50,20 @@ extension Simulation {
             if let process = host.process { restart(process) }
             host.disk.restore(kept)
         }
-        (host.corruption, host.isRebuilding, host.isStoreIntact, host.canGoBack) = (nil, false, false, false)
+        host.corruption = nil
+        host.isRebuilding = false
+        host.isStoreIntact = false
+        host.canGoBack = false
     }
 
     /// Prepares a start as the daemon does: a corrupt store is set aside, and the monitor gets an empty one
     /// for the copy.
     func prepareRepair(of host: SimulatedHost) {
         guard host.hasLostStore, let monmap = host.savedMonMap else { return }
-        if host.corruption != nil { (host.keptStore, host.corruption) = (host.disk.copy(), nil) }
+        if host.corruption != nil {
+            host.keptStore = host.disk.copy()
+            host.corruption = nil
+        }
         host.isRebuilding = true
         checker.forgetNumbers(of: host)
         host.disk.wipe()
@@ -72,7 +78,9 @@ final class CorruptStore: KeyValueReader {
     private let onError: () -> Void
 
     init(_ disk: SimulatedDisk, _ corruption: StoreCorruption, onError: @escaping () -> Void) {
-        (self.disk, self.corruption, self.onError) = (disk, corruption, onError)
+        self.disk = disk
+        self.corruption = corruption
+        self.onError = onError
     }
 
     func value(of key: StoreKey) throws -> ByteBuffer? {

@@ -158,10 +158,13 @@ extension Simulation {
         guard let fresh = try? mkfs(newestMap, on: host) else { return }
         // The monitor may still be running because it has not noticed its removal.
         takeDown(host)
-        (host.isRetired, host.isRebuilding, host.corruption) = (false, false, nil)
-        (host.isBeingRemoved, host.isStoreIntact, host.hasLatentCorruption, host.canGoBack) = (
-            false, false, false, false
-        )
+        host.isRetired = false
+        host.isRebuilding = false
+        host.corruption = nil
+        host.isBeingRemoved = false
+        host.isStoreIntact = false
+        host.hasLatentCorruption = false
+        host.canGoBack = false
         host.program = .own
         checker.forgetNumbers(of: host)
         host.disk.wipe()
@@ -189,7 +192,8 @@ extension Simulation {
             return
         }
         recovering = host.index
-        (deathAtWrite, pauseAtWrite) = ([:], [:])
+        deathAtWrite = [:]
+        pauseAtWrite = [:]
         takeDown(host)
         checker.forgetNumbers(of: host)
         if fault.kind == .oldStore, let old = oldDisks[host.index] {
@@ -207,13 +211,18 @@ extension Simulation {
         haveFaultsEnded = true
         note(.fault("all faults end"))
         network.openAll()
-        (network.loss, network.duplication, network.reordering) = (0, 0, 0)
+        network.loss = 0
+        network.duplication = 0
+        network.reordering = 0
         network.delay = 100_000...1_000_000
         network.distance = nil
-        (deathAtWrite, pauseAtWrite) = ([:], [:])
+        deathAtWrite = [:]
+        pauseAtWrite = [:]
         for host in hosts {
-            (host.diskSlowness, host.diskStalledUntil) = (1, 0)
-            (host.isDiskFull, host.failsNextSync) = (false, false)
+            host.diskSlowness = 1
+            host.diskStalledUntil = 0
+            host.isDiskFull = false
+            host.failsNextSync = false
             endReadErrors(on: host)
             if let process = host.process, host.corruption != nil { process.noticeCorruption() }
             host.pausedUntil = min(host.pausedUntil, now)

@@ -23,7 +23,9 @@ extension Simulation {
 
     private func freeze(_ host: SimulatedHost, for span: Int64) {
         guard host.pausedUntil <= now, host.frozenSince == nil else { return }
-        (host.pausedUntil, host.frozenSince, network.keepsStuck) = (now + span, now, false)
+        host.pausedUntil = now + span
+        host.frozenSince = now
+        network.keepsStuck = false
         for other in hosts where other !== host { network.block(other.index, host.index) }
         later(span) {
             host.thaw(at: $0.now)

@@ -21,7 +21,8 @@ extension Simulation {
         let sites = SimulatedSites(self)
         self.sites = sites
         for osd in sites.osds {
-            let (number, site) = (osd.number, SimulatedSites.names[osd.site])
+            let number = osd.number
+            let site = SimulatedSites.names[osd.site]
             try runCommand(#"{"prefix":"osd new","uuid":"\#(osd.uuid)"}"#)
             try runCommand(
                 #"{"prefix":"osd crush add","id":\#(number),"weight":1.0,"#
@@ -107,7 +108,8 @@ extension Simulation {
         guard let sites else { return times }
         for _ in 0..<rounds where violation == nil {
             run(seconds: Double.random(in: 0...20, using: &random))
-            let (site, lost) = (Int.random(in: 0...1, using: &random), now)
+            let site = Int.random(in: 0...1, using: &random)
+            let lost = now
             lose(site: site, isCut: Bool.random(using: &random))
             if Int.random(in: 0..<5, using: &random) == 0 {
                 // This outage may be too short to be detected, so only the recovery is checked.

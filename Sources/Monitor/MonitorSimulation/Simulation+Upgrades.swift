@@ -31,7 +31,8 @@ extension Simulation {
         // While all monitors are down, only a store shows that the release has just risen.
         let level = max(level, (try? MonMap.stored(in: host.disk))?.minMonRelease ?? .unknown)
         let oldest = hosts.filter { !$0.isRetired && $0.program.isCephMon }.map(\.program.newest).min()
-        let (lowest, highest) = (max(level, oldest ?? level).rawValue, level.rawValue + 2)
+        let lowest = max(level, oldest ?? level).rawValue
+        let highest = level.rawValue + 2
         let releases = (lowest...max(lowest, highest)).map(CephRelease.init).filter { $0 <= .newest }
         let programs = [.own] + releases.map { MonitorProgram(newest: $0, isCephMon: true) }
         host.program = programs[Int(choice) % programs.count]
@@ -60,7 +61,8 @@ extension InvariantChecker {
             if found < level {
                 report(.level, "monmap \(monitor.monmap.epoch) is at \(found), one before it was at \(level)")
             }
-            (levelEpoch, level) = (monitor.monmap.epoch, found)
+            levelEpoch = monitor.monmap.epoch
+            level = found
         }
         for host in simulation.hosts where monitor.quorum.contains(monitor.monmap.rank(of: host.name) ?? -1) {
             // A monitor that was restarted with another program may be listed although it has not rejoined

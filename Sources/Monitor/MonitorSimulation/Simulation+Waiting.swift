@@ -21,7 +21,8 @@ extension Simulation {
 
     /// The longest wait of any request since the trace began, including unanswered requests.
     private var longestWait: Double {
-        var (asked, longest) = ([Int: Int64](), Int64(0))
+        var asked = [Int: Int64]()
+        var longest = Int64(0)
         for event in trace {
             switch event.what {
             case .asked(let client, _, _): asked[client] = event.time

@@ -9,16 +9,6 @@ import MonitorStore
 import NIOCore
 import SeededRandom
 
-/// The error for a plan with injected bugs in a build that does not contain them.
-package struct FaultInjectionUnavailable: Error, CustomStringConvertible {
-    package init() {}
-
-    package var description: String {
-        "cannot inject bugs: this build does not contain them; use a debug build, or build with "
-            + "`swift build -c release --traits FaultInjection --product monsim`"
-    }
-}
-
 /// A cluster of monitors in virtual time, with clients, injected faults and an invariant checker.
 package final class Simulation {
     package let plan: SimulationPlan
@@ -56,7 +46,6 @@ package final class Simulation {
     var sites: SimulatedSites?
 
     package init(_ plan: SimulationPlan) throws {
-        guard plan.faults.isEmpty || InjectedFault.isCompiledIn else { throw FaultInjectionUnavailable() }
         self.plan = plan
         random = SeededRandom(seed: plan.seed)
         network = Network(self)

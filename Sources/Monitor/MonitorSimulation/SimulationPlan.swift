@@ -71,7 +71,8 @@ package struct PlannedFault: Sendable, CustomStringConvertible {
     package var amount: Int64
 
     package var description: String {
-        let (at, long) = (Double(time) / 1e9, Double(span) / 1e9)
+        let at = Double(time) / 1e9
+        let long = Double(span) / 1e9
         return "\(kind.rawValue) at \(at) s for \(long) s host \(host) other \(other) amount \(amount)"
     }
 }
@@ -94,8 +95,6 @@ package struct SimulationPlan {
     package var duplication = 0
     package var reordering = 0
     package var slowestMessage: Int64 = 1_000_000
-    /// The bugs that are injected into every monitor.
-    package var faults: Set<InjectedFault> = []
     /// Whether new monitors know only the others' addresses, and not their names.
     package var knowsAddressesOnly = false
     /// Whether the cluster is created with the `connectivity` election strategy.

@@ -1,6 +1,4 @@
 import ArgumentParser
-import Consensus
-import Monitor
 import MonitorSimulation
 
 /// The options from which the commands build the plan for a seed.
@@ -19,12 +17,6 @@ struct PlanOptions: ParsableArguments {
             "The kinds of faults to inject: a comma-separated list, `all` or `none`.",
             discussion: "Kinds: \(PlannedFault.Kind.allCases.map(\.rawValue).joined(separator: ", "))."))
     var faults = "all"
-
-    @Option(
-        help: ArgumentHelp(
-            "A bug to inject into every monitor. Needs a debug build, or one made with --traits FaultInjection.",
-            discussion: "One of \(InjectedFault.allCases.map(\.rawValue).joined(separator: ", "))."))
-    var plant: String?
 
     @Flag(help: "Use the connectivity election strategy.")
     var connectivity = false
@@ -53,7 +45,6 @@ struct PlanOptions: ParsableArguments {
         guard seconds > 0, seconds < 1_000_000 else { throw ValidationError("--seconds takes 1 to 999999") }
         guard (0...100).contains(clients) else { throw ValidationError("--clients takes 0 to 100") }
         _ = try kinds()
-        _ = try injectedFaults()
     }
 
     private func kinds() throws -> Set<PlannedFault.Kind> {
@@ -71,15 +62,6 @@ struct PlanOptions: ParsableArguments {
         }
     }
 
-    private func injectedFaults() throws -> Set<InjectedFault> {
-        guard let plant else { return [] }
-        guard let fault = InjectedFault(rawValue: plant) else {
-            throw ValidationError("unknown bug '\(plant)' for --plant; --help lists the bugs")
-        }
-        guard InjectedFault.isCompiledIn else { throw ValidationError("\(FaultInjectionUnavailable())") }
-        return [fault]
-    }
-
     /// The non-default options as command-line arguments, for suggesting another command on the same seed.
     var words: String {
         // `PlanOptions()` has no values until it is parsed.
@@ -93,7 +75,6 @@ struct PlanOptions: ParsableArguments {
         if leases { words += " --leases" }
         if correlated { words += " --correlated" }
         if periodic { words += " --periodic" }
-        if let plant { words += " --plant \(plant)" }
         return words
     }
 
@@ -103,8 +84,8 @@ struct PlanOptions: ParsableArguments {
             seed: seed, monitors: count, seconds: seconds, clients: clients, kinds: try kinds())
         if correlated { plan = SimulationPlan(correlatedSeed: seed, monitors: count, clients: clients) }
         if periodic { plan = SimulationPlan(periodicSeed: seed, monitors: count, clients: clients) }
-        plan.faults = try injectedFaults()
-        (plan.electsByConnectivity, plan.usesLeases) = (connectivity, leases)
+        plan.electsByConnectivity = connectivity
+        plan.usesLeases = leases
         return plan
     }
 }

@@ -21,7 +21,12 @@ struct Run: ParsableCommand {
     func run() throws {
         let clock = ContinuousClock()
         let start = clock.now
-        var (virtual, count, messages, writes, reads, broken) = (0.0, 0, 0, 0, 0, 0)
+        var virtual = 0.0
+        var count = 0
+        var messages = 0
+        var writes = 0
+        var reads = 0
+        var broken = 0
         for seed in seeds.range {
             let simulation = try Simulation(try options.plan(seed))
             let violation = simulation.runPlan()

@@ -21,7 +21,7 @@ import Testing
     private func loneService() throws -> LoneService<AuthService> {
         try LoneService(as: .leader) {
             AuthService(
-                context: $0, monMaps: OtherServices(), acceptsClients: { true }, hasFault: { _ in false })
+                context: $0, monMaps: OtherServices(), acceptsClients: { true })
         }
     }
 

@@ -82,7 +82,7 @@ import Testing
 
     @Test func `a new key is replayed`() throws {
         let pair = try Replicas {
-            AuthService(context: $0, monMaps: others, acceptsClients: { true }, hasFault: { _ in false })
+            AuthService(context: $0, monMaps: others, acceptsClients: { true })
         }
         let keys = try pair.replay(\.service.state.keys.secrets) {
             try $0.run("auth get-or-create", ["entity": "client.x", "caps": .strings(["mon", "allow r"])])

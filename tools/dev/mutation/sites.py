@@ -19,8 +19,8 @@ CONDITION = re.compile(r"\s*(?:if (.*?) \{|guard (.*?) else \{)")
 STATEMENT = re.compile(r"\s+(?!\w+\(set\)|init\()(?:try )?[a-z][\w.?\[\]]*(?:\(.*\)| [-+&]*= .*[^\s,=(\[{])")
 DECLARATION = re.compile(r"\s*(?:@\w+ )*(?:[a-z]+ )*(func|init|var|subscript|deinit)\b.*[{(]$")
 BOUNDARIES = {" < ": " <= ", " <= ": " < ", " > ": " >= ", " >= ": " > "}
-# Log lines, injected bugs and the program's own assertions are not results.
-IGNORED = re.compile(r"^\s*(//|#)|\blog\(|hasFault|precondition|assert|fatalError")
+# Log lines and the program's own assertions are not results.
+IGNORED = re.compile(r"^\s*(//|#)|\blog\(|precondition|assert|fatalError")
 
 
 @dataclass(frozen=True)

@@ -8,9 +8,10 @@ final class DurableEpoch: MemberComponent {
     unowned let member: QuorumMember
     /// The last epoch that is known to be durable.
     private(set) var value: UInt32 = 0
+    /// The last epoch that was passed to ``write(_:then:)``.
     private var submitted: UInt32 = 0
     private var unfinishedWrites = 0
-    /// The newest epoch that waits for an unfinished write. It makes those before it needless.
+    /// The epoch that waits until fewer writes are unfinished. A newer epoch replaces it.
     private var waiting: (epoch: UInt32, done: () -> Void)?
 
     init(member: QuorumMember) { self.member = member }
@@ -33,12 +34,19 @@ final class DurableEpoch: MemberComponent {
         unfinishedWrites += 1
         var transaction = StoreTransaction()
         transaction.put(.electionEpoch, version: UInt64(epoch))
-        // A restart derives an even epoch from the odd one before it.
-        member.writeOutsidePaxos(transaction, sync: epoch % 2 == 1 || value != epoch &- 1) { [self] in
+        // If the epoch of an election is durable, a restart can derive the epoch of the resulting quorum from it.
+        let isDerivable = epoch.isQuorumEpoch && value == epoch &- 1
+        member.writeOutsidePaxos(transaction, sync: !isDerivable) { [self] in
             value = max(value, epoch)
             unfinishedWrites -= 1
             submitWaiting()
             done()
         }
     }
+}
+
+/// An election epoch is odd during an election, and even in the quorum that the election has formed.
+extension UInt32 {
+    var isElectingEpoch: Bool { self % 2 == 1 }
+    var isQuorumEpoch: Bool { self % 2 == 0 }
 }

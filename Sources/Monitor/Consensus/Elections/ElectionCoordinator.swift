@@ -7,19 +7,22 @@ package final class ElectionCoordinator: MemberComponent {
     private(set) var isElectionDue = false
     package private(set) var counts: (called: UInt64, won: UInt64, lost: UInt64) = (0, 0, 0)
 
-    init(member: QuorumMember) { self.member = member }
+    private let elector: Elector
 
-    private var elector: Elector { member.elector }
+    init(member: QuorumMember, elector: Elector) {
+        self.member = member
+        self.elector = elector
+    }
 
     // MARK: Leaving a quorum
 
     /// Proposes this monitor as leader (`start_election`).
     func start() {
-        guard !isElectionDue, member.rebuild == nil else { return }
+        guard !isElectionDue, !member.isRebuilding else { return }
         isElectionDue = true
         paxos.writer.whenIdle { [self] in
             isElectionDue = false
-            guard member.state != .shutdown, member.rank >= 0, !member.slowDisk.isAway else { return }
+            guard member.state != .shutdown, member.rank >= 0, !member.isAwayForSlowDisk else { return }
             environment.log(10, .mon, "start_election")
             member.joinElection()
             counts.called += 1
@@ -34,35 +37,41 @@ package final class ElectionCoordinator: MemberComponent {
 
     /// Becomes the leader (`win_election`) or a peon (`lose_election`).
     func finish(_ outcome: ElectionOutcome) {
-        member.enter(outcome)
-        member.peers.quorumFormed()
-        member.prober.quorumFormed()
-        member.permits.quorumFormed()
-        member.sync.quorumFormed()
-        if member.isLeader { lead(outcome) } else { follow(outcome) }
+        member.joinQuorum(outcome)
+        if member.isLeader {
+            lead(outcome)
+        } else {
+            follow(outcome)
+        }
+    }
+
+    /// Becomes the leader without an election, as the only monitor (`win_standalone_election`).
+    func winAlone() {
+        elector.advanceEpochAlone()
+        let rank = member.rank
+        let terms = QuorumTerms(of: [elector.ownVote], at: monmap.level, required: monmap.requiredFeatures)
+        let metadata = [rank: member.delegate.ownMetadata]
+        finish(ElectionOutcome(leader: rank, quorum: [rank], terms: terms, metadata: metadata))
     }
 
     private func lead(_ outcome: ElectionOutcome) {
         counts.won += 1
         raiseReleaseOfNewCluster(to: outcome.terms.release)
-        let (names, ranks) = (
-            member.quorumNames.joined(separator: ","), outcome.quorum.sorted().commaSeparated
-        )
+        let names = member.quorumNames.joined(separator: ",")
+        let ranks = outcome.quorum.sorted().commaSeparated
         member.clusterLog(
             .info, "mon.\(member.name) is new leader, mons \(names) in quorum (ranks \(ranks))")
         paxos.startAsLeader(noCommitBefore: outcome.noCommitBefore)
         activate(outcome)
-        if monmap.count > 1 { member.timeCheck.start() }
-        member.scrub.schedule()
+        member.startLeaderChecks()
     }
 
     private func follow(_ outcome: ElectionOutcome) {
         counts.lost += 1
-        let (leader, names) = (monmap.name(ofRank: outcome.leader) ?? "?", member.quorumNames)
+        let leader = monmap.name(ofRank: outcome.leader) ?? "?"
+        let names = member.quorumNames.joined(separator: ",")
         environment.log(
-            0, .mon,
-            "mon.\(leader) is the leader, mons \(names.joined(separator: ",")) in quorum, election epoch \(elector.epoch)"
-        )
+            0, .mon, "mon.\(leader) is the leader, mons \(names) in quorum, election epoch \(elector.epoch)")
         member.notify(.otherLeaderSeen)
         paxos.startAsPeon()
         activate(outcome)
@@ -80,7 +89,6 @@ package final class ElectionCoordinator: MemberComponent {
     private func activate(_ outcome: ElectionOutcome) {
         member.applyFeatures()
         member.notify(.quorumFormed(metadata: outcome.metadata))
-
         elector.startPinging()
         member.ownEntry.requestUpdateIfOutdated()
     }
@@ -96,13 +104,16 @@ package final class ElectionCoordinator: MemberComponent {
     /// Stops taking part in elections, so that the other monitors form a quorum without this one.
     package func exitQuorum() {
         let peers = member.quorumPeers
+        // The call for an election takes this monitor out of its quorum, and is withdrawn before its proposal is sent.
         start()
         paxos.writer.whenIdle { [self] in
             elector.isParticipating = false
             elector.stop()
             guard member.state == .electing else { return }
-            // An election proposal would win votes that are never counted, and delay the other monitors.
-            for peer in peers { member.send(PeerCodec.departure(after: elector.epoch &- 1), toRank: peer) }
+            // The peers must leave the old quorum too. A proposal would make them do so, but would also win votes that
+            // are never counted.
+            let oldEpoch = elector.epoch &- 1
+            for peer in peers { member.send(PeerCodec.departure(after: oldEpoch), toRank: peer) }
         }
     }
 }

@@ -12,29 +12,29 @@ extension Elector {
             metadata: member.delegate.ownMetadata.values, terms: ownTerms, arrival: environment.monotonicTime)
     }
 
+    /// The quorum mode that this monitor offers, and the leases that may still depend on it.
     var ownTerms: VoteTerms {
         let promise = paxos.remainingPromise
         return VoteTerms(mode: member.offeredMode, promise: promise.time, released: promise.released)
     }
 
+    /// Reads a peer's vote.
     func voter(of ack: MMonElection, _ features: CephFeatures) -> Voter {
         var terms = PeerCodec.terms(ofVote: ack)
-        // ceph-mon reports no promise, and may have acknowledged a lease just now.
+        // ceph-mon reports no lease promise, and may have acknowledged a lease just now.
         if terms.mode.usesLeases { terms.promise = max(terms.promise, member.tunables.lease) }
         // Ranks mean the same only in the same monmap.
         if ack.monMap != member.encodedMonMap { terms.released = [] }
         return Voter(
             features: features, monFeatures: ack.monFeatures, release: ack.monRelease, metadata: ack.metadata,
-            terms: terms,
-            arrival: environment.monotonicTime)
+            terms: terms, arrival: environment.monotonicTime)
     }
 
     func message(_ op: MMonElection.Op) -> MMonElection {
         var message = MMonElection(
             fsid: member.monmap.fsid, op: op, epoch: epoch, monMap: member.encodedMonMap,
             quorumFeatures: member.program.features.rawValue, monFeatures: member.program.monFeatures,
-            monRelease: member.program.newest,
-            strategy: strategy)
+            monRelease: member.program.newest, strategy: strategy)
         if strategy == .connectivity {
             message.scoring = CephEncoder.encode(tracker)
             // ceph-mon keeps the scores of the candidate that it votes for, and crashes if a proposal has none.
@@ -43,17 +43,19 @@ extension Elector {
         return message
     }
 
+    /// Sends a message now, or once its epoch is on disk.
     func send(_ message: MMonElection, to peer: Int) {
-        // A message of an even epoch need not wait: the odd epoch of its election is already on disk.
-        guard message.epoch % 2 == 0 || durableEpoch.value >= message.epoch else {
-            persist()
-            outbox.removeAll { $0.message.op == message.op && $0.rank == peer }
-            return outbox.append((message, peer))
+        // A message of a quorum's epoch need not wait: the epoch of its election is already on disk.
+        if message.epoch.isQuorumEpoch || durableEpoch.value >= message.epoch {
+            return member.send(message, toRank: peer)
         }
-        member.send(message, toRank: peer)
+        persist()
+        outbox.removeAll { $0.message.op == message.op && $0.rank == peer }
+        outbox.append((message, peer))
     }
 
-    func flush() {
+    /// Sends the messages whose epoch is on disk by now. The others return to the outbox.
+    func flushOutbox() {
         let waiting = outbox
         outbox = []
         for (message, peer) in waiting { send(message, to: peer) }
@@ -75,6 +77,7 @@ extension Elector {
         )
     }
 
+    /// Rejects a candidate, and names the features and the release that the quorum requires.
     func sendNak(to peer: Int) {
         var reply = message(.nak)
         reply.quorumFeatures = member.featureRequirements.connections.rawValue

@@ -6,8 +6,9 @@ import NIOCore
 
 /// The peers that a monitor watches with pings (`Elector::begin_peer_ping`, `ping_check`, `dead_ping`).
 struct PeerPinger {
-    /// When each peer last replied, and when it was last scored as alive or dead.
+    /// When each peer last replied.
     var lastReply: [Int: Duration] = [:]
+    /// When each peer was last scored as alive or dead.
     var lastScored: [Int: Duration] = [:]
     /// The peers that have this monitor in their monmap. ceph-mon aborts on a ping from an unknown address, and a
     /// peer that was down while this monitor was added or moved does not know it yet.
@@ -16,15 +17,14 @@ struct PeerPinger {
 
 /// Pings between monitors. The replies, or their absence, produce the connectivity scores.
 extension Elector {
-
+    /// Reads the stored scores. Scores that do not fit this monitor's rank or monmap are discarded.
     func loadTracker() throws {
         tracker = ConnectionTracker(
             rank: Int32(clamping: member.rank), halfLife: member.tunables.electorScoreHalfLife)
         defer { tracker.persistInterval = member.tunables.electorScorePersistInterval }
-        guard
-            let value = try environment.store.value(of: .connectivityScores),
-            value.readableBytes > 0
-        else { return }
+        guard let value = try environment.store.value(of: .connectivityScores), value.readableBytes > 0 else {
+            return
+        }
         let stored = try CephDecoder.decode(
             ConnectionTracker.self, from: value, named: "\(StoreKey.connectivityScores)")
         if stored.isClean(rank: Int32(clamping: member.rank), monitorCount: member.monmap.count) {
@@ -37,20 +37,22 @@ extension Elector {
         return try? CephDecoder.decode(ConnectionTracker.self, from: bytes, named: "scoring")
     }
 
-    /// Handles a ping or election message, which monitors send only to the members of their monmap.
-    ///
-    /// Copies of a report may differ under one version, after a removal. Monitors that kept their own copies would prefer
-    /// different leaders, and restart each other's elections forever. So a candidate's copy wins.
+    /// Merges the scores of a ping or an election message. Monitors send both only to the members of their monmap, so the
+    /// sender may also be pinged from now on.
     func noteContact(with sender: Int, scores: ByteBuffer, isCandidate: Bool = false) {
         pinger.contacts.insert(sender)
         guard let scores = decodedTracker(scores) else { return }
-        if isCandidate { tracker.yield(to: scores) } else { tracker.receive(scores) }
-        // A report under a removed rank never expires, and aborts ceph-mon 20.2 after a switch back. A full quorum
-        // without leases has no ceph-mon, whose totals would have to match.
-        guard member.quorum.count == member.monmap.count, !member.mode.usesLeases else {
-            return
+        if isCandidate {
+            // Copies of a report may differ under one version, after a removal. Monitors that kept their own copies would
+            // prefer different leaders, and restart each other's elections forever. So a candidate's copy wins.
+            tracker.yield(to: scores)
+        } else {
+            tracker.receive(scores)
         }
-        tracker.dropReports(fromRank: member.monmap.count)
+        // A report under a removed rank never expires, and aborts ceph-mon 20.2 after a switch back. It can be dropped only
+        // if no monitor runs ceph-mon, which would keep it and compute other totals.
+        let isWithoutCephMon = member.quorum.count == member.monmap.count && !member.mode.usesLeases
+        if isWithoutCephMon { tracker.dropReports(fromRank: member.monmap.count) }
     }
 
     private func storeTracker() {
@@ -64,7 +66,7 @@ extension Elector {
     /// Updates the scores for a newer monmap, exactly as ceph-mon does (`notify_new_monmap`). A dead monitor's report thus
     /// keeps its old ranks, but all monitors compute the same totals.
     func removeRanks(of map: MonMap) {
-        guard member.ownEntry.rankInMonMap >= 0 else { return }
+        guard member.isInMonMap else { return }
         for removed in map.removedRanks.reversed().map(Int32.init(clamping:)) where removed != rank {
             _ = tracker.rankRemoved(removed)
         }
@@ -99,17 +101,26 @@ extension Elector {
     private func pingAll() {
         let now = environment.monotonicTime
         for peer in member.monmap.ranks.indices where peer != rank {
-            let silent = now - (pinger.lastReply[peer] ?? now)
-            if silent > member.tunables.electorPingTimeout {
-                let since = now - (pinger.lastScored[peer] ?? now)
-                pinger.lastScored[peer] = now
-                if tracker.reportDead(Int32(peer), seconds: since.inSeconds) { storeTracker() }
+            let silence = now - (pinger.lastReply[peer] ?? now)
+            if silence > member.tunables.electorPingTimeout {
+                scoreConnection(to: peer, isAlive: false, at: now)
             }
             guard pinger.contacts.contains(peer) else { continue }
             let ping = MMonPing(
                 op: .ping, stamp: stamp(now), tracker: CephEncoder.encode(tracker), minimumSize: 0)
             member.send(ping, toRank: peer)
         }
+    }
+
+    /// Counts the time since a connection was last scored as alive, or as dead.
+    private func scoreConnection(to peer: Int, isAlive: Bool, at now: Duration) {
+        let seconds = (now - (pinger.lastScored[peer] ?? now)).inSeconds
+        pinger.lastScored[peer] = now
+        let isStoreDue =
+            isAlive
+            ? tracker.reportAlive(Int32(peer), seconds: seconds)
+            : tracker.reportDead(Int32(peer), seconds: seconds)
+        if isStoreDue { storeTracker() }
     }
 
     /// Encodes this monitor's monotonic time as a ping's stamp, which the peer echoes in its reply.
@@ -126,11 +137,11 @@ extension Elector {
         case .pingReply:
             let now = environment.monotonicTime
             let sent = Duration.nanoseconds(message.stamp.nanosecondCount)
-            guard sent <= now, sent >= pinger.lastReply[sender] ?? .zero else { return }
-            let since = now - (pinger.lastScored[sender] ?? now)
+            let lastReply = pinger.lastReply[sender] ?? .zero
+            // A stamp from the future is that of an earlier process, and one from before the last reply says nothing new.
+            guard sent <= now, sent >= lastReply else { return }
             pinger.lastReply[sender] = now
-            pinger.lastScored[sender] = now
-            if tracker.reportAlive(Int32(sender), seconds: since.inSeconds) { storeTracker() }
+            scoreConnection(to: sender, isAlive: true, at: now)
         }
     }
 }

@@ -6,33 +6,18 @@ import NIOCore
 /// How a monitor responds to a proposal under each election strategy (`ElectionLogic::propose_*_handler`).
 extension Elector {
     func receivePropose(from sender: Int, epoch peerEpoch: UInt32, _ peerScores: ConnectionTracker?) {
-        switch strategy {
-        case .connectivity: compareConnectivity(from: sender, epoch: peerEpoch, peerScores)
-        case .disallow:
-            guard joins(peerEpoch, of: sender) else { return }
-            compareRanks(from: sender, disallowed)
-        default:
-            guard joins(peerEpoch, of: sender) else { return }
-            compareRanks(from: sender, [])
+        if strategy == .connectivity {
+            return compareConnectivity(from: sender, epoch: peerEpoch, peerScores)
         }
-    }
-
-    /// Whether a proposal belongs to the current election or a later one. This monitor joins a later
-    /// election.
-    private func joins(_ peerEpoch: UInt32, of sender: Int) -> Bool {
-        if peerEpoch > epoch {
-            advance(to: peerEpoch)
-        } else if peerEpoch < epoch {
-            answerOldProposal(of: sender)
-            return false
-        }
-        return true
+        if peerEpoch < epoch { return answerOldProposal(of: sender) }
+        if peerEpoch > epoch { advance(to: peerEpoch) }
+        compareRanks(from: sender, disallowed: strategy == .disallow ? disallowed : [])
     }
 
     /// Handles a proposal from an old epoch. A sender outside a stable quorum has probably just started, and
     /// needs a new election to join.
     private func answerOldProposal(of sender: Int) {
-        guard epoch % 2 == 0, !member.quorum.contains(sender) else {
+        guard isOutsideStableQuorum(sender) else {
             environment.log(5, .mon, "ignoring old proposal from rank \(sender)")
             return repeatProposal(to: sender)
         }
@@ -42,104 +27,123 @@ extension Elector {
         member.startElection()
     }
 
+    /// Whether no election is running, and the peer is not in this monitor's quorum.
+    private func isOutsideStableQuorum(_ peer: Int) -> Bool {
+        epoch.isQuorumEpoch && !member.quorum.contains(peer)
+    }
+
     /// Compares the sender with this monitor by rank: the lowest rank that may lead wins.
-    private func compareRanks(from sender: Int, _ disallowed: Set<Int>) {
-        let iMayLead = !disallowed.contains(rank)
-        let theyMayLead = !disallowed.contains(sender)
-        if iMayLead && (rank < sender || !theyMayLead) {
-            contest(sender)
-        } else if theyMayLead, favorite.map({ $0 >= sender }) ?? true {
-            deferTo(sender)
-        }
+    private func compareRanks(from sender: Int, disallowed: Set<Int>) {
+        let mayLead = !disallowed.contains(rank)
+        let maySenderLead = !disallowed.contains(sender)
+        let beatsSender = mayLead && (rank < sender || !maySenderLead)
+        if beatsSender { return contest(sender) }
+        guard maySenderLead else { return }
+        if let favorite, favorite < sender { return }
+        deferTo(sender)
     }
 
     /// Responds to a proposal from a candidate that this monitor would beat.
     private func contest(_ sender: Int) {
+        // A favorite beats this monitor, and therefore the sender too.
         guard favorite == nil else { return }
         guard isCandidate else { return member.startElection() }
         rivalProposals[sender, default: 0] += 1
         // With `connectivity`, two candidates can each consider themselves the better one. If both kept
         // repeating their proposals, they would flood the network and elect no leader. So after two repeats
         // this monitor stops, and defers if the sender has the lower rank.
-        guard rivalProposals[sender, default: 0] > 2 else { return repeatProposal(to: sender) }
-        if sender < rank, !disallowed.contains(sender) { deferTo(sender) }
+        if rivalProposals[sender, default: 0] <= 2 {
+            repeatProposal(to: sender)
+        } else if sender < rank, !disallowed.contains(sender) {
+            deferTo(sender)
+        }
     }
 
     /// Whether this monitor would rather vote for `rival`.
     func isBetter(_ rival: Int, than candidate: Int) -> Bool {
-        rival != candidate && !disallowed.contains(rival)
-            && (strategy == .connectivity ? precedes(rival, candidate, stableTracker) : rival < candidate)
+        guard rival != candidate, !disallowed.contains(rival) else { return false }
+        if strategy == .connectivity { return outscores(rival, candidate, in: stableTracker) }
+        return rival < candidate
     }
 
     // MARK: Connectivity
 
     /// A monitor's total connectivity score as reported by its peers; negative if it may not lead.
-    private func score(_ peer: Int, _ tracker: ConnectionTracker) -> Double {
-        disallowed.contains(peer) ? -1 : tracker.totalScore(of: Int32(clamping: peer)).score
+    private func score(of peer: Int, in scores: ConnectionTracker) -> Double {
+        disallowed.contains(peer) ? -1 : scores.totalScore(of: Int32(clamping: peer)).score
     }
 
     /// Whether `first` has the better score, or the same score and the lower rank.
-    private func precedes(_ first: Int, _ second: Int, _ tracker: ConnectionTracker) -> Bool {
-        let (one, other) = (score(first, tracker), score(second, tracker))
-        return first < second ? one >= other : one > other
+    private func outscores(_ first: Int, _ second: Int, in scores: ConnectionTracker) -> Bool {
+        let firstScore = score(of: first, in: scores)
+        let secondScore = score(of: second, in: scores)
+        if firstScore == secondScore { return first < second }
+        return firstScore > secondScore
     }
 
+    /// Compares the sender with this monitor and its favorite by their scores: the best-connected monitor that may lead wins.
     private func compareConnectivity(
         from sender: Int, epoch peerEpoch: UInt32, _ peerScores: ConnectionTracker?
     ) {
         // A failed site returns through the leader. While the sites are split, its proposals would only take the
         // tiebreaker away from the surviving site.
         let map = member.monmap
-        if map.name(ofRank: rank) == map.tiebreakerMonitor, let name = map.name(ofRank: sender),
-            map.stretchMarkedDownMonitors.contains(name)
-        {
+        let isTiebreaker = map.name(ofRank: rank) == map.tiebreakerMonitor
+        if isTiebreaker, let name = map.name(ofRank: sender), map.stretchMarkedDownMonitors.contains(name) {
             return environment.log(5, .mon, "ignoring proposal from mon.\(name), whose site is marked down")
         }
-        if epoch % 2 == 0, lastWinner != rank, !member.quorum.contains(sender), !wouldVoteOtherwise() {
+        // A monitor that cannot reach the leader would otherwise end the quorum again and again through its peons.
+        let wasLeader = lastWinner == rank
+        if isOutsideStableQuorum(sender), !wasLeader, !wouldVoteOtherwise() {
             return environment.log(
                 5, .mon, "ignoring proposal from rank \(sender), which would not change this monitor's vote")
         }
+        if peerEpoch < epoch { return answerOldProposal(of: sender) }
         if peerEpoch > epoch {
             advance(to: peerEpoch)
             stableTracker = tracker
-        } else if peerEpoch < epoch {
-            return answerOldProposal(of: sender)
         }
-        if score(rank, stableTracker) >= 0, precedes(rank, sender, stableTracker) {
-            return contest(sender)
+        let mayLead = score(of: rank, in: stableTracker) >= 0
+        if mayLead, outscores(rank, sender, in: stableTracker) { return contest(sender) }
+        let maySenderLead = score(of: sender, in: stableTracker) >= 0
+        guard maySenderLead else { return }
+        if let favorite, favorite != sender {
+            considerSwitching(from: favorite, to: sender, peerScores)
+        } else {
+            deferTo(sender, whoseScoresAre: peerScores)
         }
-        guard score(sender, stableTracker) >= 0 else { return }
-        guard let acked = favorite, acked != sender else { return support(sender, peerScores) }
-        guard precedes(sender, acked, stableTracker) else { return }
-        // The scores of the candidate that this monitor already defers to must also favor the sender.
-        // Otherwise votes could form a cycle.
-        if precedes(sender, acked, leaderTracker ?? stableTracker) {
-            support(sender, peerScores)
-        } else if precedes(sender, acked, tracker) {
-            environment.log(5, .mon, "scores disagree between \(acked) and \(sender), new election")
+    }
+
+    private func considerSwitching(from favorite: Int, to sender: Int, _ peerScores: ConnectionTracker?) {
+        guard outscores(sender, favorite, in: stableTracker) else { return }
+        // The favorite's own scores must also favor the sender. Otherwise votes could form a cycle.
+        if outscores(sender, favorite, in: favoriteTracker ?? stableTracker) {
+            deferTo(sender, whoseScoresAre: peerScores)
+        } else if outscores(sender, favorite, in: tracker) {
+            environment.log(5, .mon, "scores disagree between \(favorite) and \(sender), new election")
             member.startElection()
         }
     }
 
-    private func support(_ sender: Int, _ peerScores: ConnectionTracker?) {
+    private func deferTo(_ sender: Int, whoseScoresAre peerScores: ConnectionTracker?) {
         deferTo(sender)
-        leaderTracker = peerScores ?? tracker
+        favoriteTracker = peerScores ?? tracker
     }
 
     /// Whether the scores now favor another leader than this monitor last voted for. A peon ignores proposals
     /// from outside a stable quorum unless they do.
     private func wouldVoteOtherwise() -> Bool {
-        // A missed heartbeat starts an election before the pings have noticed the fault. Its scores may therefore have
-        // elected a leader that cannot reach everybody, and only the current ones can correct that.
+        guard let lastVotedFor else { return true }
+        // A missed heartbeat starts an election before the pings have noticed the fault. That election may therefore have
+        // chosen a leader that cannot reach everybody, and only the current scores can correct it.
         let scores = member.mode == .heartbeats ? tracker : stableTracker
         var best = (rank: 0, score: 0.0)
         for peer in member.monmap.ranks.indices {
-            let score = score(peer, scores)
+            let score = score(of: peer, in: scores)
             if score > best.score { best = (peer, score) }
         }
-        guard let lastVotedFor else { return true }
-        let margin = member.tunables.electorIgnoreProposeMargin
-        return best.rank != lastVotedFor && best.score - score(lastVotedFor, scores) >= margin
+        let advantage = best.score - score(of: lastVotedFor, in: scores)
+        return best.rank != lastVotedFor && advantage >= member.tunables.electorIgnoreProposeMargin
     }
 
     /// Whether `sender` can have won, as far as this monitor knows (`victory_makes_sense`).

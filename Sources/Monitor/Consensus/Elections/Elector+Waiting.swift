@@ -1,61 +1,81 @@
 /// Decides how long a voter waits for better candidates, and a candidate for further votes.
 ///
 /// Neither waits for a monitor that ``PeerWatch`` has given up. A running monitor that is left out causes another election, in
-/// which its backoff has grown.
+/// which the others wait longer for it (``PeerBackoff``).
 extension Elector {
     /// Votes or declares victory, now or when the wait is over. Called whenever an input of that decision changes.
     func decide() {
-        guard member.state == .electing, durableEpoch.value >= epoch else { return }
-        let ranks = member.monmap.ranks.indices
-        let (tunables, now) = (member.tunables, environment.monotonicTime)
+        guard member.state == .electing, isEpochDurable else { return }
         if isCandidate {
-            let missing = awaited(ranks.filter { voters[$0] == nil })
-            let backoff = missing.map(member.peers.expect).max() ?? now
-            guard voters.count >= member.monmap.majority, missing.isEmpty || hasShortTimeouts else { return }
-            // The other disks and links may be as slow as those of the majority.
-            wait(
-                for: missing, until: max(backoff, now + max(tunables.voteDelay, now - proposed)),
-                then: declareVictory)
+            declareVictoryWhenDue()
         } else if let favorite, votedFor != favorite {
-            let rivals = awaited(ranks.filter { $0 != rank && isBetter($0, than: favorite) })
-            let backoff = rivals.map(member.peers.expect).max() ?? now
-            // The vote must still reach its candidate, whose timeout began before this monitor's sync.
-            wait(
-                for: rivals,
-                until: min(
-                    max(backoff, now + tunables.voteDelay),
-                    proposed - environment.diskActivity.latestSync + tunables.electionTimeout * 3 / 4),
-                then: vote)
+            voteWhenDue(for: favorite)
         }
     }
+
+    /// With a majority, waits a little for the remaining votes, so that every running monitor is in the quorum.
+    private func declareVictoryWhenDue() {
+        let now = environment.monotonicTime
+        let missing = ranksWithoutVote.filter(isWorthWaitingFor)
+        let backoffEnd = expectMessages(from: missing) ?? now
+        guard hasMajority else { return }
+        // With Ceph's timeouts, only the election timeout ends the wait for a missing vote.
+        guard missing.isEmpty || hasShortTimeouts else { return }
+        // The other disks and links may be as slow as those of the majority.
+        let timeSoFar = now - waitingSince
+        let delay = max(member.tunables.voteDelay, timeSoFar)
+        wait(for: missing, until: max(backoffEnd, now + delay), then: declareVictory)
+    }
+
+    /// Waits a little for the proposals of better candidates, because a vote cannot be changed within its epoch.
+    private func voteWhenDue(for favorite: Int) {
+        let now = environment.monotonicTime
+        let betterRanks = member.monmap.ranks.indices.filter { $0 != rank && isBetter($0, than: favorite) }
+        let rivals = betterRanks.filter(isWorthWaitingFor)
+        let backoffEnd = expectMessages(from: rivals) ?? now
+        let wanted = max(backoffEnd, now + member.tunables.voteDelay)
+        // The vote must arrive before the candidate's timeout, which began before this monitor's sync. The last quarter
+        // of that timeout is left for the network.
+        let timeoutBegan = waitingSince - environment.diskActivity.latestSync
+        let latest = timeoutBegan + member.tunables.electionTimeout * 3 / 4
+        wait(for: rivals, until: min(wanted, latest), then: vote)
+    }
+
+    private var ranksWithoutVote: [Int] { member.monmap.ranks.indices.filter { voters[$0] == nil } }
 
     /// Whether the previous quorum and all voters can do without Ceph's election timeout.
     private var hasShortTimeouts: Bool {
         member.mode == .heartbeats && voters.values.allSatisfy { $0.terms.mode == .heartbeats }
     }
 
-    private func awaited(_ ranks: [Int]) -> [Int] {
-        ranks.filter { rank in
-            let absence = member.peers.absence(of: rank)
-            return absence == nil || absence == .late && !hasShortTimeouts
+    private func isWorthWaitingFor(_ rank: Int) -> Bool {
+        switch peers.absence(of: rank) {
+        case nil: true
+        // The peer has missed only a short wait, which says nothing under Ceph's timeouts.
+        case .late: !hasShortTimeouts
+        case .silent, .refused, .resigned: false
         }
     }
 
+    /// Begins to time the peers' delays, and returns when the longest of their backoffs ends; nil without peers.
+    private func expectMessages(from ranks: [Int]) -> Duration? { ranks.map(peers.expect).max() }
+
+    /// Runs `action` at the deadline, and gives up on `ranks`. Runs it at once if there is no rank to wait for.
     private func wait(for ranks: [Int], until deadline: Duration, then action: @escaping () -> Void) {
         waitTimer.cancel()
         guard !ranks.isEmpty else { return action() }
         waitTimer.start(after: max(deadline - environment.monotonicTime, .zero)) { [self] in
-            for rank in ranks { member.peers.giveUp(on: rank, .late) }
+            for rank in ranks { peers.giveUp(on: rank, .late) }
             action()
         }
     }
 
     /// The monotonic time by which the leases of all monitors that have not voted have expired.
     var leasesEnd: Duration {
-        var missing = member.monmap.ranks.indices.filter { voters[$0] == nil }
-        if member.hasFault(.trustRefusal) { missing.removeAll { member.peers.absence(of: $0) == .refused } }
-        return voters.values.filter { !$0.terms.released.isSuperset(of: missing) }.map {
-            $0.arrival + $0.terms.promise
-        }.max() ?? .zero
+        let missing = ranksWithoutVote
+        // A voter's lease promise matters unless the voter knows that none of the missing monitors holds such a lease.
+        let boundVoters = voters.values.filter { !$0.terms.released.isSuperset(of: missing) }
+        let promiseEnds = boundVoters.map { $0.arrival + $0.terms.promise }
+        return promiseEnds.max() ?? .zero
     }
 }

@@ -6,9 +6,11 @@ import NIOCore
 /// Elects the leader (src/mon/Elector.h, src/mon/ElectionLogic.h).
 ///
 /// The epoch counts elections: it is odd during an election and even afterwards. A candidate proposes itself
-/// to all other monitors. A monitor that knows no better candidate votes for it with an ack. The candidate
+/// to all other monitors. A monitor that knows no better candidate defers to it, and votes for it with an ack. The candidate
 /// wins when all monitors have voted, or when a majority has and `mon_election_timeout` expires. Among
-/// swift-ceph-mon daemons it usually waits less (`Elector+Waiting.swift`).
+/// swift-ceph-mon daemons it usually waits less (`Elector+Waiting.swift`). The voters become the quorum.
+///
+/// Unlike in Raft, the winner need not have the newest values: it learns them in the recovery of ``Paxos``.
 ///
 /// Differences from Ceph, which peers cannot notice:
 /// - A message of an odd epoch is sent only once that epoch is on disk, and a monitor votes at most once per
@@ -20,6 +22,8 @@ package final class Elector {
     unowned let member: QuorumMember
     /// Provides the lease state that votes report.
     let paxos: Paxos
+    /// Knows which monitors are worth waiting for.
+    let peers: PeerWatch
 
     /// The election epoch.
     var epoch: UInt32 = 0
@@ -30,45 +34,53 @@ package final class Elector {
     private(set) var isCandidate = false
     /// How many proposals of each other candidate this monitor has answered with its own.
     var rivalProposals: [Int: Int] = [:]
-    /// The candidate that this monitor defers to.
+    /// The best candidate so far. This monitor defers to it, and votes for it unless a better one proposes first.
     private(set) var favorite: Int?
     /// The candidate that has this monitor's vote in this epoch.
     private(set) var votedFor: Int?
+    /// The winner of the last election that has ended.
     private(set) var lastWinner: Int?
+    /// The candidate that had this monitor's vote in that election.
     private(set) var lastVotedFor: Int?
 
+    /// On a candidate: the votes so far, including its own, by rank.
     private(set) var voters: [Int: Voter] = [:]
     /// When this monitor sent its proposal, or was ready to vote for its favorite.
-    private(set) var proposed = Duration.zero
+    private(set) var waitingSince = Duration.zero
 
     /// The current connectivity scores, merged from the reports of all monitors.
     package var tracker = ConnectionTracker()
     /// ``tracker`` as it was when this election began.
     var stableTracker = ConnectionTracker()
-    /// The scores as seen by the candidate that this monitor defers to.
-    var leaderTracker: ConnectionTracker?
+    /// The scores as seen by ``favorite``.
+    var favoriteTracker: ConnectionTracker?
     var pinger = PeerPinger()
-    /// Limits the writes of the scores to one, while the disk hangs.
+    /// Whether a write of the scores is in progress. Further writes would pile up while the disk hangs.
     var isStoringTracker = false
 
+    /// Ends the election after `mon_election_timeout`.
     private lazy var expireTimer = OneShotTimer(member)
+    /// Ends the shorter wait for better candidates, or for further votes.
     private(set) lazy var waitTimer = OneShotTimer(member)
     private(set) lazy var pingTimer = OneShotTimer(member)
     /// The messages that wait for their epoch to be on disk: the newest one of each kind to each peer.
     var outbox: [(message: MMonElection, rank: Int)] = []
 
-    init(member: QuorumMember, paxos: Paxos) { (self.member, self.paxos) = (member, paxos) }
+    init(member: QuorumMember, paxos: Paxos, peers: PeerWatch) {
+        self.member = member
+        self.paxos = paxos
+        self.peers = peers
+    }
 
     var environment: any ConsensusEnvironment { member.environment }
     var rank: Int { member.rank }
     var strategy: MonMap.ElectionStrategy { member.monmap.strategy }
-    /// The ranks that may not lead. In stretch mode they include the tiebreaker, and the monitors of a failed
-    /// site, which may still lack data (`set_elector_disallowed_leaders`).
-    var disallowed: Set<Int> {
-        let map = member.monmap
-        let names = Array(map.disallowedLeaders) + map.stretchMarkedDownMonitors + [map.tiebreakerMonitor]
-        return Set(names.compactMap { map.rank(of: $0) })
-    }
+    /// The ranks that may not lead.
+    var disallowed: Set<Int> { member.monmap.ranksThatMayNotLead }
+    var hasMajority: Bool { voters.count >= member.monmap.majority }
+    var isEpochDurable: Bool { durableEpoch.value >= epoch }
+    /// Whether this monitor has proposed itself, or defers to another candidate.
+    private var hasCandidate: Bool { isCandidate || favorite != nil }
 
     // MARK: Epochs
 
@@ -79,11 +91,11 @@ package final class Elector {
         try loadTracker()
     }
 
-    /// Ends an election that a restart has interrupted. The very first epoch is 1.
-    private func settleEpoch() {
+    /// Moves past an unfinished election, in which this monitor may have voted. The very first epoch is 1.
+    private func leaveUnfinishedEpoch() {
         if epoch == 0 {
             epoch = 1
-        } else if epoch % 2 == 1 {
+        } else if epoch.isElectingEpoch {
             epoch &+= 1
         }
     }
@@ -99,32 +111,35 @@ package final class Elector {
         environment.log(10, .mon, "election: epoch \(newEpoch) follows \(epoch)")
         epoch = newEpoch
         // An odd epoch is written when this monitor proposes or votes in it.
-        if epoch % 2 == 0 { persist() }
+        if epoch.isQuorumEpoch { persist() }
         tracker.advance(toEpoch: newEpoch)
         isCandidate = false
-        (favorite, votedFor) = (nil, nil)
+        favorite = nil
+        votedFor = nil
         rivalProposals = [:]
         voters = [:]
         waitTimer.cancel()
-        // A proposal also tells a quorum that this monitor is outside. The later election may be over already.
+        // Only unsent proposals stay useful: if the later election is over already, they show its quorum that this monitor
+        // wants to join.
         outbox.removeAll { $0.message.op != .propose }
         member.joinElection()
         // Even a monitor that neither proposes nor votes in this epoch must not wait forever for its end.
-        if epoch % 2 == 1, !expireTimer.isRunning { startTimeout() }
+        if epoch.isElectingEpoch, !expireTimer.isRunning { startTimeout() }
     }
 
+    /// Writes the epoch, and then sends the messages that have waited for it.
     func persist() {
         durableEpoch.write(epoch) { [self, written = epoch] in
-            flush()
-            if epoch == written, isCandidate || favorite != nil { startWaiting() }
+            flushOutbox()
+            if epoch == written, hasCandidate { startWaiting() }
         }
     }
 
-    /// Wins as the only monitor (`declare_standalone_victory`).
-    func winAlone() {
-        settleEpoch()
+    /// Enters a new epoch as the only monitor. As in Ceph, that epoch is odd (`declare_standalone_victory`).
+    func advanceEpochAlone() {
+        leaveUnfinishedEpoch()
         epoch &+= 1
-        if epoch % 2 == 0 { epoch &+= 1 }
+        if epoch.isQuorumEpoch { epoch &+= 1 }
         persist()
     }
 
@@ -135,14 +150,13 @@ package final class Elector {
         guard isParticipating else {
             return environment.log(0, .mon, "not starting new election -- not participating")
         }
-        settleEpoch()
-        var oddEpoch = epoch | 1
-        if member.hasFault(.electOnEvenEpoch) { oddEpoch = max(epoch, 2) - 1 }
-        advance(to: oddEpoch)
+        leaveUnfinishedEpoch()
+        // Only the very first epoch is odd at this point.
+        advance(to: epoch.isElectingEpoch ? epoch : epoch + 1)
         guard member.state != .shutdown else { return }
         persist()
         voters = [rank: ownVote]
-        leaderTracker = nil
+        favoriteTracker = nil
         stableTracker = tracker
         isCandidate = true
         startWaiting()
@@ -158,20 +172,25 @@ package final class Elector {
         if isCandidate, voters[peer] == nil { send(message(.propose), to: peer) }
     }
 
-    /// Votes for a better candidate (`defer`).
-    func deferTo(_ other: Int) {
-        var mayVote = votedFor == nil || votedFor == other
-        if member.hasFault(.voteTwice) { mayVote = true }
-        guard mayVote else { return member.startElection() }
-        let isRepeated = favorite == other
+    /// Makes a better candidate the favorite. The vote follows once ``decide()`` has waited for still better ones (`defer`).
+    func deferTo(_ candidate: Int) {
+        // A vote cannot be changed, so another candidate needs a new epoch.
+        if let votedFor, votedFor != candidate { return member.startElection() }
+        let isNewFavorite = favorite != candidate
         isCandidate = false
         voters = [:]
-        favorite = other
+        favorite = candidate
         persist()
-        if votedFor == other { vote() }
-        if !isRepeated || votedFor == other { startWaiting() }
+        if votedFor == candidate {
+            // The candidate has repeated its proposal, so it may have missed the vote.
+            vote()
+            startWaiting()
+        } else if isNewFavorite {
+            startWaiting()
+        }
     }
 
+    /// Sends this monitor's vote to its favorite.
     func vote() {
         guard let candidate = favorite, member.state == .electing else { return }
         // Any two majorities share a monitor, so with one vote each an epoch cannot have two leaders.
@@ -191,6 +210,7 @@ package final class Elector {
         send(reply, to: candidate)
     }
 
+    /// Withdraws from the current election. A vote that was cast stays cast.
     func stop() {
         cancelTimers()
         isCandidate = false
@@ -202,37 +222,36 @@ package final class Elector {
         for timer in [expireTimer, waitTimer] { timer.cancel() }
     }
 
-    /// As in Ceph, timeouts run from the moment at which the epoch is on disk.
+    /// Restarts the election's timers. As in Ceph, they run from the moment at which the epoch is on disk, so
+    /// ``persist()`` calls this again.
     private func startWaiting() {
         cancelTimers()
-        guard durableEpoch.value >= epoch else { return }
-        proposed = environment.monotonicTime
+        guard isEpochDurable else { return }
+        waitingSince = environment.monotonicTime
         startTimeout()
         decide()
     }
 
     private func startTimeout() {
         // A voter waits one second longer, so that the candidate's timer fires first.
-        expireTimer.start(after: member.tunables.electionTimeout + .seconds(isCandidate ? 0 : 1)) { [self] in
-            electionTimedOut()
-        }
+        let margin: Duration = isCandidate ? .zero : .seconds(1)
+        expireTimer.start(after: member.tunables.electionTimeout + margin) { [self] in electionTimedOut() }
     }
 
     /// Whether the election ends even if no further message arrives. The simulator checks this after every input.
     package var willTimeOut: Bool {
-        expireTimer.isRunning || durableEpoch.value < epoch && (isCandidate || favorite != nil)
+        let startsTimerAfterWrite = hasCandidate && !isEpochDurable
+        return expireTimer.isRunning || startsTimerAfterWrite
     }
 
     private func electionTimedOut() {
         guard member.state == .electing else { return }
         environment.log(5, .mon, "election period ended")
-        var hasMajority = voters.count >= member.monmap.majority
-        if member.hasFault(.winWithMinority) { hasMajority = true }
         if isCandidate, hasMajority {
             declareVictory()
         } else {
             // The others may have a newer monmap without this monitor; probing finds out.
-            member.prober.electionTimedOut()
+            member.probeAfterFailedElection()
         }
     }
 
@@ -243,8 +262,8 @@ package final class Elector {
     func handle(_ message: MMonElection, from sender: Int, features: CephFeatures) {
         guard isParticipating, message.fsid == member.monmap.fsid, sender != rank, rank >= 0 else { return }
         environment.log(10, .mon, "election: \(message.op) from rank \(sender) in epoch \(message.epoch)")
-        member.peers.heard(from: sender)
-        guard adoptsNoNewerMap(message) else { return }
+        peers.heard(from: sender)
+        if let map = newerMonMap(in: message) { return bootstrap(with: map) }
         noteContact(with: sender, scores: message.scoring, isCandidate: message.op == .propose)
         switch message.op {
         case .propose: handlePropose(message, from: sender, features)
@@ -259,29 +278,40 @@ package final class Elector {
     /// Whether a vote missed an election that ended before Ceph's timeout. Without a new election, the voter would stay out of
     /// the quorum for seconds. After the full timeout it must wait as in Ceph, or slow voters would leave no time for commits.
     private func isLate(_ vote: MMonElection, from sender: Int) -> Bool {
-        vote.epoch == epoch &- 1 && member.isLeader && member.mode == .heartbeats
-            && !member.quorum.contains(sender)
-            && member.quorumState.since - proposed < member.tunables.electionTimeout
+        guard member.isLeader, member.mode == .heartbeats else { return false }
+        let isForLastElection = vote.epoch == epoch &- 1
+        let electionTime = member.quorumState.since - waitingSince
+        let hasEndedEarly = electionTime < member.tunables.electionTimeout
+        return isForLastElection && hasEndedEarly && !member.quorum.contains(sender)
     }
 
-    /// Returns false if the message carries a newer monmap, with which this monitor then bootstraps.
-    private func adoptsNoNewerMap(_ message: MMonElection) -> Bool {
-        guard let map = try? CephDecoder.decode(MonMap.self, from: message.monMap, named: "monmap"),
-            map.epoch > member.monmap.epoch
-        else { return true }
-        guard map.fsid == member.monmap.fsid else { return false }
+    private func newerMonMap(in message: MMonElection) -> MonMap? {
+        guard let map = try? CephDecoder.decode(MonMap.self, from: message.monMap, named: "monmap") else {
+            return nil
+        }
+        return map.epoch > member.monmap.epoch ? map : nil
+    }
+
+    /// Replaces the monmap and probes again, because ranks and majorities may have changed. Ignores another cluster's map.
+    private func bootstrap(with map: MonMap) {
+        guard map.fsid == member.monmap.fsid else { return }
         environment.log(0, .mon, "a peer has newer monmap epoch \(map.epoch), bootstrapping with it")
         cancelTimers()
         member.replaceMap(map)
         member.bootstrap()
-        return false
+    }
+
+    /// Whether the sender has the features and the release that the cluster requires.
+    private func meetsRequirements(_ message: MMonElection, _ features: CephFeatures) -> Bool {
+        // The release needs its own check: a new cluster's monmap has its release before it has that release's features.
+        message.monRelease >= member.monmap.minMonRelease
+            && member.featureRequirements.connections.isSubset(of: features)
+            && member.monmap.requiredFeatures.isSubset(of: message.monFeatures)
     }
 
     private func handlePropose(_ message: MMonElection, from sender: Int, _ features: CephFeatures) {
-        guard message.epoch % 2 == 1 else { return }
-        let missing = member.featureRequirements.connections.subtracting(features)
-        let missingMon = member.monmap.requiredFeatures.subtracting(message.monFeatures)
-        guard missing.isEmpty, missingMon.isEmpty, message.monRelease >= member.monmap.minMonRelease else {
+        guard message.epoch.isElectingEpoch else { return }
+        guard meetsRequirements(message, features) else {
             environment.log(5, .mon, "rank \(sender) lacks required features, nak")
             return sendNak(to: sender)
         }
@@ -289,7 +319,7 @@ package final class Elector {
     }
 
     private func handleAck(_ message: MMonElection, from sender: Int, _ features: CephFeatures) {
-        guard message.epoch % 2 == 1 else { return }
+        guard message.epoch.isElectingEpoch else { return }
         if message.epoch > epoch {
             environment.log(
                 5, .mon,
@@ -298,11 +328,7 @@ package final class Elector {
             return member.startElection()
         }
         guard isCandidate else { return }
-        // A new cluster's monmap has its release before it has that release's features.
-        guard message.monRelease >= member.monmap.minMonRelease,
-            member.featureRequirements.connections.isSubset(of: features),
-            member.monmap.requiredFeatures.isSubset(of: message.monFeatures)
-        else {
+        guard meetsRequirements(message, features) else {
             return environment.log(
                 5, .mon, "ignoring vote from rank \(sender), which lacks required features")
         }
@@ -311,29 +337,27 @@ package final class Elector {
     }
 
     private func handleVictory(_ message: MMonElection, from sender: Int) {
-        guard message.epoch % 2 == 0 else { return }
+        guard message.epoch.isQuorumEpoch else { return }
         lastWinner = sender
-        let wins = isPlausible(victoryOf: sender)
         lastVotedFor = votedFor
         let isMember = message.quorum.contains(Int32(clamping: rank))
-        guard wins, isMember else { return member.startElection() }
-        // A monitor that missed the election must not join the resulting quorum, so it calls a new one.
-        guard message.epoch == epoch &+ 1 else {
-            advance(to: message.epoch)
-            return member.startElection()
-        }
+        guard isPlausible(victoryOf: sender), isMember else { return member.startElection() }
+        let hasMissedElection = message.epoch != epoch &+ 1
         advance(to: message.epoch)
+        // A monitor that missed the election must not join the resulting quorum, so it calls a new one.
+        if hasMissedElection { return member.startElection() }
         cancelTimers()
         var terms = QuorumTerms(
             features: CephFeatures(rawValue: message.quorumFeatures), monFeatures: message.monFeatures,
             release: message.monRelease, newestRelease: message.monRelease)
         terms.mode = PeerCodec.mode(ofVictory: message)
-        member.elections.finish(
-            ElectionOutcome(leader: sender, quorum: Set(message.quorum.map(Int.init)), terms: terms))
+        let quorum = Set(message.quorum.map(Int.init))
+        member.finishElection(ElectionOutcome(leader: sender, quorum: quorum, terms: terms))
     }
 
     // MARK: Winning
 
+    /// Forms a quorum of the monitors that have voted for this candidate (`declare_victory`).
     func declareVictory() {
         guard isCandidate else { return }
         // Any two majorities of one monmap share a monitor, which carries the commits of the earlier quorum
@@ -344,30 +368,44 @@ package final class Elector {
                 "\(voters.count) of \(member.monmap.count) voted")
         else { return }
         environment.log(5, .mon, "I win! acked_me=\(voters.keys.sorted())")
-        let quorum = voters
-        (lastWinner, lastVotedFor, favorite) = (rank, rank, nil)
-        leaderTracker = nil
+        lastWinner = rank
+        lastVotedFor = rank
+        favorite = nil
+        favoriteTracker = nil
         stableTracker = tracker
-        let leasesEnd = leasesEnd
+        // The next epoch forgets the votes, so these two come first.
+        let votes = voters
+        let noCommitBefore = leasesEnd
         cancelTimers()
         advance(to: epoch &+ 1)
-        let ranks = Set(quorum.keys)
         let terms = QuorumTerms(
-            of: quorum.values, at: member.monmap.level, required: member.monmap.requiredFeatures)
-        for peer in ranks.sorted() where peer != rank {
-            var message = message(.victory)
-            message.quorum = CephSet(ranks.map(Int32.init(clamping:)))
-            message.quorumFeatures = terms.features.rawValue
-            message.monFeatures = terms.monFeatures
-            message.monRelease = terms.release
-            if !member.program.isCephMon { PeerCodec.add(terms.mode, toVictory: &message) }
-            message.sharing = member.delegate.encodedCommandDescriptions
-            send(message, to: peer)
+            of: votes.values, at: member.monmap.level, required: member.monmap.requiredFeatures)
+        let outcome = ElectionOutcome(
+            leader: rank, quorum: Set(votes.keys), terms: terms,
+            metadata: votes.mapValues { DaemonMetadata($0.metadata) }, noCommitBefore: noCommitBefore)
+        announceVictory(outcome)
+        member.finishElection(outcome)
+    }
+
+    private func announceVictory(_ outcome: ElectionOutcome) {
+        for peer in outcome.quorum.sorted() where peer != rank {
+            var victory = message(.victory)
+            victory.quorum = CephSet(outcome.quorum.map(Int32.init(clamping:)))
+            victory.quorumFeatures = outcome.terms.features.rawValue
+            victory.monFeatures = outcome.terms.monFeatures
+            victory.monRelease = outcome.terms.release
+            if !member.program.isCephMon { PeerCodec.add(outcome.terms.mode, toVictory: &victory) }
+            victory.sharing = member.delegate.encodedCommandDescriptions
+            send(victory, to: peer)
         }
-        member.elections.finish(
-            ElectionOutcome(
-                leader: rank, quorum: ranks, terms: terms,
-                metadata: quorum.mapValues { DaemonMetadata($0.metadata) },
-                noCommitBefore: leasesEnd))
+    }
+}
+
+extension MonMap {
+    /// The ranks that may not lead. In stretch mode they include the tiebreaker, and the monitors of a failed
+    /// site, which may still lack data (`set_elector_disallowed_leaders`).
+    var ranksThatMayNotLead: Set<Int> {
+        let names = Array(disallowedLeaders) + stretchMarkedDownMonitors + [tiebreakerMonitor]
+        return Set(names.compactMap { rank(of: $0) })
     }
 }

@@ -13,9 +13,14 @@ package struct QuorumState {
         features: .all, monFeatures: .supported, release: .pacific, newestRelease: .newest)
 
     mutating func form(_ outcome: ElectionOutcome, at now: Duration) {
-        (members, leader, terms) = (outcome.quorum, outcome.leader, outcome.terms)
+        members = outcome.quorum
+        leader = outcome.leader
+        terms = outcome.terms
         since = now
     }
 
-    mutating func dissolve() { (members, leader) = ([], -1) }
+    mutating func dissolve() {
+        members = []
+        leader = -1
+    }
 }

@@ -14,14 +14,15 @@ package struct Voter {
     /// Whether the voter runs swift-ceph-mon. Its release and features are then only its ``ReleaseLimit``.
     var supportsEveryRelease: Bool { metadata[MonitorProgram.metadataKey] != nil }
 
-    /// The numbers of the newer Ceph on the voter's host, such as `[20, 2, 4]`; empty if there is none.
-    fileprivate var upgrade: [Int] {
-        metadata[MonitorProgram.upgradeKey]?.split { !$0.isNumber }.compactMap { Int($0) } ?? []
+    /// The version of the newer Ceph on the voter's host, such as `[20, 2, 4]`; empty if there is none.
+    fileprivate var installedVersion: [Int] {
+        guard let text = metadata[MonitorProgram.upgradeKey] else { return [] }
+        return text.split { !$0.isNumber }.compactMap { Int($0) }
     }
 }
 
 extension Voter {
-    /// A vote that is expected, and has not been cast.
+    /// Creates the vote that a monitor with this limit would cast, to predict the terms of a quorum.
     package init(_ limit: ReleaseLimit, metadata: CephMap<String, String>) {
         self.init(features: .own, monFeatures: limit.features, release: limit.release, metadata: metadata)
     }
@@ -44,28 +45,42 @@ package struct QuorumTerms {
     package private(set) var canExtendBlocklist = false
 
     init(features: CephFeatures, monFeatures: MonFeatures, release: CephRelease, newestRelease: CephRelease) {
-        (self.features, self.monFeatures, self.release, self.newestRelease) = (
-            features, monFeatures, release, newestRelease
-        )
+        self.features = features
+        self.monFeatures = monFeatures
+        self.release = release
+        self.newestRelease = newestRelease
     }
 
     /// Computes the terms from the votes. An operator chooses a release by installing Ceph, so the cluster follows the oldest
     /// vote. Without a ceph-mon member, every host must also have a newer Ceph.
-    /// - Parameter required: the features that the monmap requires already.
-    package init(of voters: some Collection<Voter>, at level: CephRelease, required: MonFeatures = []) {
+    /// - Parameters:
+    ///   - current: the cluster's release.
+    ///   - required: the features that the monmap requires already.
+    package init(of voters: some Collection<Voter>, at current: CephRelease, required: MonFeatures = []) {
         let cephMons = voters.filter { !$0.supportsEveryRelease }
-        let versions = cephMons.isEmpty ? voters.map(\.upgrade) : []
-        let installed = versions.map { max(CephRelease(rawValue: UInt8(clamping: $0.first ?? 0)), level) }
+        let installedVersions = cephMons.isEmpty ? voters.map(\.installedVersion) : []
+
+        // A host without a newer Ceph keeps the cluster at its current release.
+        let installedReleases = installedVersions.map { max(CephRelease(ofVersion: $0), current) }
+        release = (voters.map(\.release) + installedReleases).reduce(.newest, min)
         newestRelease = cephMons.map(\.release).reduce(.newest, min)
-        release = (voters.map(\.release) + installed).reduce(.newest, min)
-        features = voters.reduce(.all(of: max(release, .pacific))) { $0.intersection($1.features) }
+
+        let featuresOfRelease = CephFeatures.all(of: max(release, .pacific))
+        features = voters.reduce(featuresOfRelease) { $0.intersection($1.features) }
+
+        var offered = MonFeatures.supported(by: release).union(required)
         // Ceph backports features, so its monitors may have more than their release implies.
-        let backported = !cephMons.isEmpty || release >= .squid ? MonFeatures.cephxAES256K : []
-        let offered = MonFeatures.supported(by: release).union(required).union(backported)
+        if !cephMons.isEmpty || release >= .squid { offered.formUnion(.cephxAES256K) }
         monFeatures = cephMons.reduce(offered) { $0.intersection($1.monFeatures) }
-        let common = versions.reduce(MonFeatures.ofPointReleases) { $0.intersection(.backported(to: $1)) }
-        automaticFeatures = voters.reduce(monFeatures) { $0.intersection($1.monFeatures) }
-            .subtracting(.ofPointReleases.subtracting(common))
+
+        // A feature that came with a point release is adopted only once every host has that point release.
+        let backportedEverywhere = installedVersions.reduce(MonFeatures.ofPointReleases) {
+            $0.intersection(.backported(to: $1))
+        }
+        let missingOnSomeHost = MonFeatures.ofPointReleases.subtracting(backportedEverywhere)
+        let votedByAll = voters.reduce(monFeatures) { $0.intersection($1.monFeatures) }
+        automaticFeatures = votedByAll.subtracting(missingOnSomeHost)
+
         mode = voters.map(\.terms.mode).min() ?? .leases
         canExtendBlocklist = voters.allSatisfy { $0.metadata[MonitorProgram.blocklistExtensionKey] != nil }
     }

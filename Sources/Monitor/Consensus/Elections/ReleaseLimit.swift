@@ -6,7 +6,7 @@ package struct ReleaseLimit: Equatable, Sendable {
     package let release: CephRelease
     package let features: MonFeatures
 
-    /// The limit of a program that could open the stores of all its releases.
+    /// The limit of a monitor that nothing but its own program restricts.
     package init(of program: MonitorProgram) {
         release = program.newest
         features = program.monFeatures
@@ -16,8 +16,16 @@ package struct ReleaseLimit: Equatable, Sendable {
     /// leader ignores such a vote.
     /// - Parameter version: the numbers of that ceph-mon, such as `[19, 2, 6]`; empty to keep the cluster as it is.
     package init(version: [Int], in map: MonMap) {
-        release = max(map.level, min(CephRelease(rawValue: UInt8(clamping: version.first ?? 0)), .newest))
-        features = MonFeatures.supported(by: release).subtracting(.ofPointReleases)
-            .union(.backported(to: version)).union(map.requiredFeatures)
+        let installed = min(CephRelease(ofVersion: version), .newest)
+        release = max(map.level, installed)
+        let ofFirstVersion = MonFeatures.supported(by: release).subtracting(.ofPointReleases)
+        features = ofFirstVersion.union(.backported(to: version)).union(map.requiredFeatures)
+    }
+}
+
+extension CephRelease {
+    /// The release of a version such as `[19, 2, 6]`; unknown if the version is empty.
+    init(ofVersion version: [Int]) {
+        self.init(rawValue: UInt8(clamping: version.first ?? 0))
     }
 }

@@ -17,12 +17,12 @@ struct InitialMembers: MemberComponent {
     /// Restricts a new cluster's monmap to `mon_initial_members`. The other monitors in the initial monmap
     /// may join later, and are still probed for an existing quorum (`MonMap::set_initial_members`).
     func restrictToConfigured() {
-        let members = member.tunables.options.string(.mon_initial_members).split { " ,;=\t".contains($0) }
-            .map(
-                String.init)
+        let configured = member.tunables.options.string(.mon_initial_members)
+        let members = configured.split { " ,;=\t".contains($0) }.map(String.init)
         guard !member.hasEverJoined, monmap.epoch == 0, !members.isEmpty else { return }
         // If the monmap names other monitors but not this one, this monitor is joining an existing cluster.
         guard monmap.contains(member.name) || monmap.ranks.allSatisfy(MonMap.isPlaceholder) else { return }
+        let ownAddresses = member.ownEntry.listeningAddresses
         var map = monmap
         for other in map.ranks where !members.contains(other) {
             if let addresses = map.monitors[other]?.publicAddresses { member.prober.addExtraPeer(addresses) }
@@ -34,12 +34,11 @@ struct InitialMembers: MemberComponent {
             // distinct.
             let blank = EntityAddress(
                 kind: .legacy, nonce: UInt32(clamping: index + 1), socket: .ipv4(0, 0, 0, 0, port: 0))
-            let addresses =
-                name == member.name ? member.ownEntry.listeningAddresses : EntityAddressVector([blank])
+            let addresses = name == member.name ? ownAddresses : EntityAddressVector([blank])
             map.add(MonInfo(name: name, publicAddresses: addresses))
         }
         map.calculateLegacyRanks()
-        member.prober.removeExtraPeer(member.ownEntry.listeningAddresses)
+        member.prober.removeExtraPeer(ownAddresses)
         environment.log(1, .mon, "mon_initial_members: the initial monmap is \(map.summary)")
         member.replaceMap(map)
     }

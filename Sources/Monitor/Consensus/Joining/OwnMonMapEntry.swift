@@ -60,17 +60,14 @@ package final class OwnMonMapEntry: MemberComponent {
         }
         // A new rank would close the connection that may still carry the commit.
         if isHandingOver { return true }
-        if newRank != member.rank {
-            member.changeRank(to: newRank)
-        }
-        _ = member.elector.tracker.rankChanged(to: Int32(clamping: newRank))
+        member.adoptRank(newRank)
         return true
     }
 
     /// Whether this removed monitor must keep answering probes. If the last remaining monitor has missed the commit, it
     /// is no majority of its old monmap, and no other monitor can give it the new map.
     private func mustHandOver() -> Bool {
-        guard monmap.count == 1, member.rebuild == nil else { return false }
+        guard monmap.count == 1, !member.isRebuilding else { return false }
         let end = handoverEnd ?? environment.monotonicTime + .seconds(60)
         handoverEnd = end
         return environment.monotonicTime < end
@@ -117,10 +114,8 @@ package final class OwnMonMapEntry: MemberComponent {
         else { return }
         let hasNewLocation =
             member.requestedLocation.isDue && info.crushLocation != member.requestedLocation.location
-        guard memberName != member.name || info.publicAddresses != listeningAddresses || hasNewLocation
-        else {
-            return
-        }
+        let isOutdated = memberName != member.name || info.publicAddresses != listeningAddresses
+        guard isOutdated || hasNewLocation else { return }
         environment.log(
             0, .mon,
             "the monmap lists this monitor as mon.\(memberName) at \(info.publicAddresses); requesting an update of its name, addresses and CRUSH location"

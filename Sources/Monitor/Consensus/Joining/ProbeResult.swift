@@ -40,19 +40,21 @@ package enum ProbeResult: Hashable, Sendable {
 extension Prober {
     /// The known reason why a running monitor, which may be this one, is out of the quorum.
     package func fault(of name: String) -> QuorumFault? {
-        guard name != member.name else {
-            return member.slowDisk.isAway
-                ? .diskSlow
-                : member.state == .synchronizing ? .syncing : member.rebuild.map { _ in .storeCorrupt }
-        }
+        if name == member.name { return ownFault }
         guard let rank = monmap.rank(of: name), !member.quorum.contains(rank) else { return nil }
         if member.abstainingRanks.contains(rank) { return .diskSlow }
-        return member.sync.serving.serves(member.addressesByRank[rank]) ? .syncing : faults[name]
+        return sync.serving.serves(member.addressesByRank[rank]) ? .syncing : faults[name]
+    }
+
+    private var ownFault: QuorumFault? {
+        if member.isAwayForSlowDisk { return .diskSlow }
+        if member.state == .synchronizing { return .syncing }
+        return member.isRebuilding ? .storeCorrupt : nil
     }
 
     /// An explanation for the operator of why there is no quorum; nil in a quorum.
     package var whyNoQuorum: String? {
-        if member.slowDisk.isAway {
+        if member.isAwayForSlowDisk {
             return
                 "This monitor has left the quorum because its disk is slow, and returns when the disk has recovered."
         }
@@ -63,18 +65,18 @@ extension Prober {
                 "This monitor is syncing its store from another monitor, and will join the quorum afterwards."
         case .probing, .electing: break
         }
-        let others = monmap.ranks.filter { $0 != member.ownEntry.memberName }.map { name in
+        let others = monmap.ranks.filter { $0 != ownEntry.memberName }.map { name in
             let addresses = monmap.monitors[name]?.publicAddresses ?? EntityAddressVector()
             return "mon.\(name) at \(addresses) \(results[addresses]?.text ?? "has not answered")"
         }
         let nonMembers = extraPeers.filter {
-            member.rank(of: $0) == nil && $0 != member.ownEntry.listeningAddresses
+            member.rank(of: $0) == nil && $0 != ownEntry.listeningAddresses
         }
         let found = nonMembers.sorted { "\($0)" < "\($1)" }.compactMap { peer in
             results[peer].map { "a monitor at \(peer) \($0.text)" }
         }
         let need =
-            member.ownEntry.memberName == nil
+            ownEntry.memberName == nil
             ? "this monitor is not in the monmap, and needs a quorum to add it"
             : "\(monmap.majority) of \(monmap.count) monitors are required"
         let peers = (others + found).map { "\($0)." }.joined(separator: " ")

@@ -7,6 +7,8 @@ import NIOCore
 /// stores hold, and which monmap is current (`Monitor::bootstrap`).
 package final class Prober: MemberComponent {
     unowned let member: QuorumMember
+    let ownEntry: OwnMonMapEntry
+    let sync: StoreSync
     /// Whether a bootstrap is waiting for a Paxos write.
     private(set) var isBootstrapDue = false
     /// Names of the monmap's members that were seen while there was no quorum.
@@ -24,8 +26,10 @@ package final class Prober: MemberComponent {
     /// Until when this monitor leaves elections to the others; nil if none has timed out since its last quorum.
     private var quietUntil: Duration?
 
-    init(member: QuorumMember) {
+    init(member: QuorumMember, ownEntry: OwnMonMapEntry, sync: StoreSync) {
         self.member = member
+        self.ownEntry = ownEntry
+        self.sync = sync
         timer = OneShotTimer(member)
     }
 
@@ -38,11 +42,12 @@ package final class Prober: MemberComponent {
 
     /// If elections fail twice although a majority answers, this monitor may be interrupting a candidate that it cannot hear.
     func electionTimedOut() {
-        quietUntil = quietUntil == nil ? .zero : environment.monotonicTime + member.tunables.electionTimeout
+        let isFirstTimeout = quietUntil == nil
+        quietUntil = isFirstTimeout ? .zero : environment.monotonicTime + member.tunables.electionTimeout
         bootstrap()
     }
 
-    private var isQuiet: Bool { environment.monotonicTime < quietUntil ?? .zero }
+    private var isQuiet: Bool { environment.monotonicTime < (quietUntil ?? .zero) }
 
     /// Ends the quiet time, because the candidate may need this monitor's vote.
     func heardProposal() {
@@ -55,13 +60,13 @@ package final class Prober: MemberComponent {
         isBootstrapDue = false
         guard member.state != .shutdown else { return }
         member.elector.stop()
-        member.sync.abandon()
+        sync.abandon()
         guard member.state != .shutdown else { return }
         let earlier = member.state
         member.beginProbing()
         logProbing(from: earlier)
-        guard member.ownEntry.updateRank() else { return }
-        if member.ownEntry.isHandingOver { return probeSuccessor() }
+        guard ownEntry.updateRank() else { return }
+        if ownEntry.isHandingOver { return probeSuccessor() }
         if member.tunables.compactOnBootstrap {
             compactBeforeQuorum()
         } else {
@@ -98,22 +103,12 @@ package final class Prober: MemberComponent {
 
     private func findQuorum() {
         member.rebuild?.beginRound()
-        if monmap.count == 1 && member.rank == 0 && member.rebuild == nil
-            || member.leadsAlone
-        {
-            member.elector.winAlone()
-            let terms = QuorumTerms(
-                of: [member.elector.ownVote], at: member.monmap.level, required: monmap.requiredFeatures)
-            let rank = member.rank
-            return member.elections.finish(
-                ElectionOutcome(
-                    leader: rank, quorum: [rank], terms: terms, metadata: [rank: member.delegate.ownMetadata])
-            )
-        }
+        let isOnlyMonitor = monmap.count == 1 && member.rank == 0 && !member.isRebuilding
+        if isOnlyMonitor || member.leadsAlone { return member.elections.winAlone() }
         timer.start(after: member.tunables.probeTimeout) { [self] in
             if member.state == .probing { bootstrap() }
         }
-        if let name = member.ownEntry.memberName { outsideQuorum.insert(name) }
+        if let name = ownEntry.memberName { outsideQuorum.insert(name) }
         var probe = makeProbe(.probe)
         probe.monRelease = member.program.newest
         for peer in monmap.ranks.indices where peer != member.rank { member.send(probe, toRank: peer) }
@@ -126,7 +121,9 @@ package final class Prober: MemberComponent {
     /// Logs a line when probing begins, and another every 30 seconds while there is no quorum.
     private func logProbing(from earlier: MemberState) {
         let now = environment.monotonicTime
-        guard earlier == .probing || member.slowDisk.isAway && lastWarning != nil else {
+        // A monitor with a slow disk alternates between probing and syncing, which is one search for the log.
+        let isSameSearch = earlier == .probing || (member.isAwayForSlowDisk && lastWarning != nil)
+        guard isSameSearch else {
             lastWarning = now
             let others = monmap.ranks.filter { $0 != member.name }
             guard !others.isEmpty else { return }
@@ -147,7 +144,9 @@ package final class Prober: MemberComponent {
     }
 
     func quorumFormed() {
-        (outsideQuorum, results, quietUntil) = ([], [:], nil)
+        outsideQuorum = []
+        results = [:]
+        quietUntil = nil
         for name in member.quorumNames { faults[name] = nil }
         // Otherwise a member's address would still be probed after the member has moved or has been removed.
         extraPeers = extraPeers.filter { member.rank(of: $0) == nil }
@@ -207,7 +206,7 @@ package final class Prober: MemberComponent {
         }
         switch message.op {
         // A reply would make the peer count on this monitor's vote.
-        case .probe where member.rebuild != nil: break
+        case .probe where member.isRebuilding: break
         case .probe:
             if let rank = member.rank(of: session) { member.peers.heardProbe(from: rank) }
             initialMembers.learn(from: message, at: session.addresses)
@@ -258,26 +257,31 @@ package final class Prober: MemberComponent {
             initialMembers.learn(from: message, at: session.addresses)
             return
         }
-        if member.ownEntry.isHandingOver { return member.ownEntry.noteReply(message) }
-        guard adoptMonMap(of: message, session), !initialMembers.learn(from: message, at: session.addresses),
-            member.state == .probing
-        else { return }
+        if ownEntry.isHandingOver { return ownEntry.noteReply(message) }
+        switch compareMonMap(of: message) {
+        case .notNewer: break
+        case .unreadable:
+            return environment.log(0, .mon, "mon.\(message.name) sent an unreadable monmap, ignored")
+        case .newer(let map): return bootstrap(with: map)
+        }
+        let hasBootstrapped = initialMembers.learn(from: message, at: session.addresses)
+        guard !hasBootstrapped, member.state == .probing else { return }
         if let rebuild = member.rebuild { return rebuild.take(message, from: session) }
-        if message.paxosLastVersion >= member.sync.lastCommittedFloor {
+        if message.paxosLastVersion >= sync.lastCommittedFloor {
             // A peer whose log still begins at version 1 can bring this monitor up to date without a full
             // sync.
             if paxos.lastCommitted < message.paxosFirstVersion, message.paxosFirstVersion > 1 {
                 // A full sync erases the store, and a slow disk might never complete the copy.
-                guard !member.slowDisk.isAway else { return }
-                return member.sync.start(from: session.addresses, full: true)
+                guard !member.isAwayForSlowDisk else { return }
+                return sync.start(from: session.addresses, full: true)
             }
-            if paxos.lastCommitted &+ member.sync.joinDrift < message.paxosLastVersion {
-                return member.sync.start(from: session.addresses, full: false)
+            if paxos.lastCommitted &+ sync.joinDrift < message.paxosLastVersion {
+                return sync.start(from: session.addresses, full: false)
             }
         }
         if !message.quorum.isEmpty {
             joinQuorum(message, session)
-        } else if let peer = member.ownEntry.memberName(of: message.name, at: session.addresses) {
+        } else if let peer = ownEntry.memberName(of: message.name, at: session.addresses) {
             outsideQuorum.insert(peer)
             electIfEnoughAnswered()
         }
@@ -285,7 +289,7 @@ package final class Prober: MemberComponent {
 
     private func electIfEnoughAnswered() {
         let needed = isQuiet ? monmap.count : monmap.majority
-        if outsideQuorum.count >= needed, member.ownEntry.memberName != nil { member.startElection() }
+        if outsideQuorum.count >= needed, ownEntry.memberName != nil { member.startElection() }
     }
 
     private func joinQuorum(_ message: MMonProbe, _ sender: MonitorPeer) {
@@ -295,38 +299,38 @@ package final class Prober: MemberComponent {
             let isOutdated =
                 message.quorum.contains(Int32(clamping: member.rank))
                 || message.monMap != member.encodedMonMap
-            guard
-                Int(message.leader) == member.rank(of: sender) || isOutdated
-                    || monmap.strategy == .connectivity
-            else {
-                return
-            }
-            return member.startElection()
+            let isFromLeader = Int(message.leader) == member.rank(of: sender)
+            if isFromLeader || isOutdated || monmap.strategy == .connectivity { member.startElection() }
+            return
         }
         environment.log(0, .mon, "this monitor is not in the monmap; asking the leader to add it")
-        member.ownEntry.requestJoin(
+        ownEntry.requestJoin(
             from: Int(message.leader), forcingLocation: member.requestedLocation.isDue)
     }
 
-    /// Adopts the peer's monmap if it is committed and newer. Returns false if the probe reply must not be
-    /// handled further: the monitor bootstraps again, or the peer's monmap is unusable.
-    private func adoptMonMap(of message: MMonProbe, _ session: MonitorPeer) -> Bool {
-        guard message.monMap.readableBytes > 0, message.monMap != member.encodedMonMap else { return true }
-        guard let map = try? CephDecoder.decode(MonMap.self, from: message.monMap, named: "monmap"),
+    private enum PeerMonMap {
+        case notNewer
+        /// The monmap cannot be decoded, or is that of another cluster.
+        case unreadable
+        case newer(MonMap)
+    }
+
+    private func compareMonMap(of reply: MMonProbe) -> PeerMonMap {
+        guard reply.monMap.readableBytes > 0, reply.monMap != member.encodedMonMap else { return .notNewer }
+        guard let map = try? CephDecoder.decode(MonMap.self, from: reply.monMap, named: "monmap"),
             map.fsid == monmap.fsid
-        else {
-            environment.log(0, .mon, "mon.\(message.name) sent an unreadable monmap, ignored")
-            return false
-        }
+        else { return .unreadable }
         // Of two committed monmaps, the newer one wins. A monmap of epoch 0 was never committed.
-        if message.hasEverJoined, map.epoch > monmap.epoch {
-            environment.log(10, .mon, "got newer or committed monmap epoch \(map.epoch)")
-            let knowsRemovedRanks = member.hasEverJoined && map.epoch - monmap.epoch == 1
-            member.replaceMap(map)
-            if !knowsRemovedRanks { member.elector.tracker.reset() }
-            bootstrap()
-            return false
-        }
-        return true
+        return reply.hasEverJoined && map.epoch > monmap.epoch ? .newer(map) : .notNewer
+    }
+
+    /// Replaces the monmap with a peer's, and probes again.
+    private func bootstrap(with map: MonMap) {
+        environment.log(10, .mon, "got newer or committed monmap epoch \(map.epoch)")
+        // A monmap lists only the ranks that were removed since its predecessor.
+        let knowsRemovedRanks = member.hasEverJoined && map.epoch - monmap.epoch == 1
+        member.replaceMap(map)
+        if !knowsRemovedRanks { member.elector.tracker.reset() }
+        bootstrap()
     }
 }

@@ -17,6 +17,7 @@ import MonitorStore
 /// Both proofs use messages that Ceph's monitors answer too.
 final class StoreResync {
     private unowned let member: QuorumMember
+    private let sync: StoreSync
     /// Advice for the operator in case no quorum forms.
     let advice: String
     /// The leader that each peer has reported in the current round of probes, by rank.
@@ -29,44 +30,51 @@ final class StoreResync {
     /// Whether the monitor can still run on its old store, which it does if no copy makes progress.
     private let canGoBack: Bool
     private lazy var timer = OneShotTimer(member)
+    /// How long this monitor has run without a copy that makes progress.
     private var waited = Duration.zero
-    /// The peers that have replied in the current round, and how long this monitor has probed without replies from a majority.
+    /// The peers that have replied in the current round.
     private var repliers: Set<Int> = []
+    /// How long this monitor has probed without replies from a majority.
     private var unanswered = Duration.zero
 
-    init(member: QuorumMember, advice: String, canGoBack: Bool) {
-        self.canGoBack = canGoBack
+    init(member: QuorumMember, sync: StoreSync, advice: String, canGoBack: Bool) {
         self.member = member
+        self.sync = sync
         self.advice = advice
+        self.canGoBack = canGoBack
         handle = member.environment.randomBytes(8).reduce(0) { $0 << 8 | UInt64($1) }
     }
 
     func start() {
         guard canGoBack else { return }
         timer.start(after: .seconds(1)) { [self] in
-            let (tunables, now) = (member.tunables, member.environment.monotonicTime)
-            if member.state != .synchronizing || member.sync.isRetrying
-                || now - member.sync.lastProgress > tunables.lease
-            {
-                waited += .seconds(1)
-            }
+            if !isCopyAdvancing { waited += .seconds(1) }
             if member.state == .probing { unanswered += .seconds(1) }
-            // ceph-mon needs this long to form a quorum without this monitor. A minority cannot form one at all.
-            guard
-                waited > tunables.leaseAckTimeout + tunables.electionTimeout + tunables.probeTimeout * 2
-                    || unanswered > tunables.probeTimeout * 2
-            else { return start() }
-            member.exit(for: .abandoned)
+            if hasWaitedTooLong { return member.exit(for: .abandoned) }
+            start()
         }
     }
 
+    private var isCopyAdvancing: Bool {
+        guard member.state == .synchronizing, !sync.isRetrying else { return false }
+        return member.environment.monotonicTime - sync.lastProgress <= member.tunables.lease
+    }
+
+    private var hasWaitedTooLong: Bool {
+        let tunables = member.tunables
+        let twoProbes = tunables.probeTimeout * 2
+        // ceph-mon needs this long to form a quorum without this monitor. A minority cannot form one at all.
+        let timeForNewQuorum = tunables.leaseAckTimeout + tunables.electionTimeout + twoProbes
+        return waited > timeForNewQuorum || unanswered > twoProbes
+    }
+
     /// Begins a round of probes. Ranks may have changed since the last round.
-    func beginRound() { (reportedLeaders, repliers) = ([:], []) }
+    func beginRound() {
+        reportedLeaders = [:]
+        repliers = []
+    }
 
     func take(_ reply: MMonProbe, from session: MonitorPeer) {
-        if member.hasFault(.copyFromAnyPeer) {
-            return member.sync.start(from: session.addresses, full: true)
-        }
         guard let sender = member.rank(of: session), hasSameMembers(reply) else { return }
         // The probe has shown that this monitor runs, and elections would wait for its vote.
         member.send(.resigned, to: sender)
@@ -84,10 +92,9 @@ final class StoreResync {
         let witnesses = reportedLeaders.filter { $0.value == leader }.keys.sorted()
         guard witnesses.count >= member.monmap.majority else { return }
         let candidates = ([leader] + witnesses).compactMap { member.monmap.info(ofRank: $0)?.publicAddresses }
-        let refusals = member.sync.refusals
-        guard let provider = candidates.min(by: { refusals[$0] ?? .zero < refusals[$1] ?? .zero }) else {
-            return
-        }
+        // A peer that has never given up a copy comes first, then the peer that did so longest ago.
+        func lastRefusal(of peer: EntityAddressVector) -> Duration { sync.refusals[peer] ?? .zero }
+        guard let provider = candidates.min(by: { lastRefusal(of: $0) < lastRefusal(of: $1) }) else { return }
         asked.insert(provider)
         member.send(MMonGetVersion(handle: handle, what: "monmap"), to: provider)
     }
@@ -99,7 +106,7 @@ final class StoreResync {
             asked.contains(peer.publicAddresses)
         else { return }
         member.environment.log(0, .mon, "self-repair: copying the store of mon.\(peer.name)")
-        member.sync.start(from: session.addresses, full: true)
+        sync.start(from: session.addresses, full: true)
     }
 
     /// The proofs need the same majorities, not the same epoch, which `--inject-monmap` raises on one monitor alone.

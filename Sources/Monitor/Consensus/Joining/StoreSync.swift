@@ -72,7 +72,6 @@ final class StoreSync: MemberComponent {
     /// Erases the remains of an interrupted copy before anything is read.
     func recover(_ done: @escaping () -> Void) throws {
         lastCommittedFloor = try store.version(.syncFloor) ?? 0
-        if member.hasFault(.resumeHalfSync) { return done() }
         guard try needsFullSync() else { return done() }
         environment.log(1, .mon, "clean up potentially inconsistent store state")
         var transaction = try erasure()
@@ -109,11 +108,16 @@ final class StoreSync: MemberComponent {
 
     // MARK: Requesting a sync
 
-    func quorumFormed() { (attempts, lastFinished, refusals) = (0, nil, [:]) }
+    func quorumFormed() {
+        attempts = 0
+        lastFinished = nil
+        refusals = [:]
+    }
 
     /// Whether a peer has just given up a copy, so that the other peers should be tried first.
     private func hasRefused(_ peer: EntityAddressVector) -> Bool {
-        refusals[peer].map { environment.monotonicTime - $0 < member.tunables.probeTimeout * 2 } ?? false
+        guard let refused = refusals[peer] else { return false }
+        return environment.monotonicTime - refused < member.tunables.probeTimeout * 2
     }
 
     /// Whether the provider has given up an earlier copy.
@@ -131,7 +135,7 @@ final class StoreSync: MemberComponent {
 
     /// Asks the leader for fewer versions per second, unless this monitor does not intend to join.
     private func askForSlowerRounds() {
-        if !member.slowDisk.isAway { member.broadcast(.catchingUp) }
+        if !member.isAwayForSlowDisk { member.broadcast(.catchingUp) }
     }
 
     /// Begins a copy from a peer.
@@ -141,13 +145,14 @@ final class StoreSync: MemberComponent {
         member.beginSync(isFull: full)
         serving.removeAll()
         generation += 1
-        (isFull, provider, cookie) = (full, peer, 0)
-        progress = SyncProgress(
-            source: member.rank(of: peer).flatMap(member.monmap.name(ofRank:)).map { "mon.\($0)" }
-                ?? "\(peer)", began: environment.monotonicTime)
-        if full { environment.log(0, .mon, "sync: copying the store of \(progress.source)") }
+        isFull = full
+        provider = peer
+        cookie = 0
+        let name = member.rank(of: peer).flatMap(monmap.name(ofRank:))
+        let source = name.map { "mon.\($0)" } ?? "\(peer)"
+        progress = SyncProgress(source: source, began: environment.monotonicTime)
+        if full { environment.log(0, .mon, "sync: copying the store of \(source)") }
         attempts += 1
-
         if attempts > 1 { askForSlowerRounds() }
         resetTimer()
         let started = generation
@@ -198,7 +203,8 @@ final class StoreSync: MemberComponent {
     func resetRequester() {
         timer.cancel()
         if provider != nil { generation += 1 }
-        (provider, cookie) = (nil, 0)
+        provider = nil
+        cookie = 0
     }
 
     /// Cancels the sync before the monitor probes again, and loads any recent versions that it has written. A
@@ -264,7 +270,8 @@ final class StoreSync: MemberComponent {
         resetTimer()
         progress.bytes += message.chunk.readableBytes
         // A chunk without a last key was filled by Paxos versions alone.
-        if attempts > 1 || !isLast && message.lastKey.first.isEmpty { askForSlowerRounds() }
+        let isFallingBehind = !isLast && message.lastKey.first.isEmpty
+        if attempts > 1 || isFallingBehind { askForSlowerRounds() }
         do {
             var transaction = try chunkTransaction(message)
             if !isFull {
@@ -310,7 +317,6 @@ final class StoreSync: MemberComponent {
         for version in first...message.lastCommitted {
             let key = StoreKey(StorePrefix.paxos, String(version))
             guard let value = try values[key.key] ?? store.value(of: key), value.readableBytes > 0 else {
-                if member.hasFault(.trimPastSync) { continue }
                 throw MonitorStartError("the provider did not send paxos/\(version)")
             }
             transaction.append(try member.changes(of: value))
@@ -321,8 +327,10 @@ final class StoreSync: MemberComponent {
     private func finish(_ message: MMonSync) {
         do {
             var transaction = StoreTransaction()
-            if isFull { try apply(from: startVersion + 1, message, to: &transaction) }
-            if isFull { transaction.put(.lastCommitted(StorePrefix.paxos), version: message.lastCommitted) }
+            if isFull {
+                try apply(from: startVersion + 1, message, to: &transaction)
+                transaction.put(.lastCommitted(StorePrefix.paxos), version: message.lastCommitted)
+            }
             for key in [
                 StoreKeyName.inSync, StoreKeyName.forceSync, StoreKeyName.syncFloor,
                 StoreKeyName.monMapBeforeSync,
@@ -335,7 +343,8 @@ final class StoreSync: MemberComponent {
                 lastFinished = environment.monotonicTime
                 hasUnreadVersions = false
                 member.notify(.storeSynced)
-                if member.rebuild == nil { member.bootstrap() } else { member.exit(for: .rebuilt) }
+                if member.isRebuilding { return member.exit(for: .rebuilt) }
+                member.bootstrap()
             }
         } catch {
             environment.log(0, .mon, "the copied store is inconsistent: \(error)")

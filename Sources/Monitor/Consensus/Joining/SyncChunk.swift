@@ -11,7 +11,10 @@ struct SyncChunk: Sendable {
     private var bytesLeft: Int
     private var keysLeft: Int
 
-    init(bytes: Int, keys: Int) { (bytesLeft, keysLeft) = (bytes, keys) }
+    init(bytes: Int, keys: Int) {
+        bytesLeft = bytes
+        keysLeft = keys
+    }
 
     var hasRoom: Bool { bytesLeft > 0 && keysLeft > 0 }
 
@@ -37,7 +40,8 @@ struct SyncChunk: Sendable {
 
     /// Whether a key belongs to a value that is accepted but not committed, and so may still be replaced.
     private static func isUncommitted(_ key: StoreKey, _ committed: UInt64) -> Bool {
-        key.prefix == StorePrefix.paxos
-            && (UInt64(key.key).map { $0 > committed } ?? key.key.hasPrefix("pending_"))
+        guard key.prefix == StorePrefix.paxos else { return false }
+        if let version = UInt64(key.key) { return version > committed }
+        return key.key.hasPrefix("pending_")
     }
 }

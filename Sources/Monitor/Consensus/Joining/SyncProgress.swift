@@ -7,9 +7,8 @@ struct SyncProgress {
     var bytes = 0
 
     func text(at now: Duration, lastChunk: Duration) -> String {
-        let (seconds, silence) = (
-            max((now - began).components.seconds, 1), (now - lastChunk).components.seconds
-        )
+        let seconds = max((now - began).components.seconds, 1)
+        let silence = (now - lastChunk).components.seconds
         let done = "\(CephUnits.bytes(UInt64(bytes))) from \(source) in \(seconds) s"
         guard silence >= 10 else { return "\(done), \(CephUnits.bytes(UInt64(bytes) / UInt64(seconds)))/s" }
         return

@@ -67,8 +67,7 @@ final class SyncProvider: MemberComponent {
             return member.push(MMonSync(op: .noCookie, cookie: message.cookie), to: session)
         }
         guard !copy.isReading else { return }
-        var isTrimmed = copy.lastCommitted &+ 1 < paxos.firstCommitted
-        if member.hasFault(.trimPastSync) { isTrimmed = false }
+        let isTrimmed = copy.lastCommitted &+ 1 < paxos.firstCommitted
         if isTrimmed {
             environment.log(
                 10, .mon, "a peer that copies this store needs Paxos versions that have been trimmed")
@@ -110,7 +109,6 @@ final class SyncProvider: MemberComponent {
             copy.lastCommitted += 1
             let key = StoreKey(StorePrefix.paxos, String(copy.lastCommitted))
             guard let value = try environment.storeForCopies.value(of: key) else {
-                if member.hasFault(.trimPastSync) { continue }
                 throw MonitorStartError("\(key) is not in the store")
             }
             chunk.add(version: key, value)
@@ -125,7 +123,8 @@ final class SyncProvider: MemberComponent {
     ) {
         copies[cookie] = copy
         guard let cursor = copy.cursor else { return done(chunk) }
-        let (prefixes, committed) = (Set(StoreSync.targets(of: member)), copy.start)
+        let prefixes = Set(StoreSync.targets(of: member))
+        let committed = copy.start
         copies[cookie]?.isReading = true
         environment.read(from: cursor) { cursor in
             var chunk = chunk

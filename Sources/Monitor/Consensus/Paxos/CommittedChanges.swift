@@ -25,14 +25,16 @@ package struct CommittedChanges {
     /// - Parameter services: the prefixes that have counters. Keys under other prefixes may be chosen by
     ///   users: a `config-key` entry may be named `last_committed` and hold any value.
     package mutating func note(_ change: StoreTransaction, countersOf services: Set<String>) throws {
-        var (last, hasCounters) = ("", false)
+        var prefix = ""
+        var hasCounters = false
         for operation in change.operations {
-            if operation.prefix != last {
-                last = operation.prefix
-                hasCounters = services.contains(last)
-                prefixes.insert(last)
+            // Consecutive operations mostly share their prefix, which is then looked up only once.
+            if operation.prefix != prefix {
+                prefix = operation.prefix
+                hasCounters = services.contains(prefix)
+                prefixes.insert(prefix)
             }
-            if last == StorePrefix.health { noteHealth(operation) }
+            if prefix == StorePrefix.health { noteHealth(operation) }
             guard hasCounters, case .put(let key, let value) = operation, Self.counterKeys.contains(key.key)
             else { continue }
             counters[key] = try CephDecoder.decode(
@@ -51,9 +53,9 @@ package struct CommittedChanges {
     }
 
     mutating func merge(_ later: CommittedChanges) {
-        health.merge(later.health) { $1 }
+        health.merge(later.health) { _, newer in newer }
         prefixes.formUnion(later.prefixes)
-        counters.merge(later.counters) { $1 }
+        counters.merge(later.counters) { _, newer in newer }
     }
 
     /// The new value of a counter; nil if it has not changed.

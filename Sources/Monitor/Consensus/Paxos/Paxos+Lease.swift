@@ -8,44 +8,47 @@ import CephMessages
 /// - A peon serves reads until the time in its lease, or until it accepts a value.
 /// - Each member records how long leases may depend on its messages (``LeasePromise``), and reports that in its vote. Majorities
 ///   overlap, so a new leader hears of every earlier quorum. It need not wait for a monitor that has voted.
+///
+/// A lease promise has nothing to do with the promise to follow a proposal number.
 extension Paxos {
     /// Whether this monitor holds a lease. In a quorum that confirms reads, whether it has every commit of that quorum.
     var isLeaseValid: Bool {
         let member = member
-        if member.hasFault(.readWithoutLease) { return true }
-        guard member.mode.usesLeases, member.quorum.count > 1 else { return member.isLeader || isActive }
+        let needsLease = member.mode.usesLeases && member.quorum.count > 1
+        // A peon is active only while it has no accepted value that the leader may have committed.
+        guard needsLease else { return member.isLeader || isActive }
         let now = environment.monotonicTime
         if member.isLeader { return now < leaderLeases.acknowledged + member.tunables.lease }
         return peonLease.isValid(at: now, wallClock: environment.now)
     }
 
     /// Records that leases may depend on the message that this monitor is sending.
-    func promiseLease() {
+    func extendLeasePromise() {
         guard member.mode.usesLeases else { return }
-        // If a minority can hold the leader and a peon, the leader may renew that peon's lease for one more period.
-        let periods = member.isPeon && member.monmap.count - member.monmap.majority > 1 ? 2 : 1
+        // If the leader and another peon are cut off together, the leader may renew that peon's lease for one more
+        // period. The rest can elect a new leader only if a majority remains without those two.
+        let canMajoritySpareTwo = member.monmap.count - member.monmap.majority >= 2
+        let periods = member.isPeon && canMajoritySpareTwo ? 2 : 1
         leasePromise.extend(until: environment.monotonicTime + member.tunables.lease * periods)
     }
 
     /// How much longer leases that depend on this monitor may remain valid, and the ranks that hold no such lease.
     var remainingPromise: (time: Duration, released: Set<Int>) {
-        if member.hasFault(.forgetPromise) { return (.zero, Set(member.monmap.ranks.indices)) }
         // No lease depends on a monitor that has never followed a leader, as in a new cluster.
         if acceptedPN == 0, lastCommitted == 0 { return (.zero, Set(member.monmap.ranks.indices)) }
-        let times = member.monmap.ranks.map {
-            $0 == member.name
-                ? .zero
-                : leasePromise.remaining(
-                    for: $0, at: environment.monotonicTime, monLease: member.tunables.lease)
+        let timeByRank = member.monmap.ranks.map { name in
+            if name == member.name { return Duration.zero }
+            return leasePromise.remaining(
+                for: name, at: environment.monotonicTime, monLease: member.tunables.lease)
         }
-        return (times.max() ?? .zero, Set(times.indices.filter { times[$0] == .zero }))
+        let released = timeByRank.indices.filter { timeByRank[$0] == .zero }
+        return (timeByRank.max() ?? .zero, Set(released))
     }
 
-    /// Discards all leases, for an election or a new term. The promise remains.
+    /// Discards all leases, for an election or a new term. The lease promise remains.
     func resetLeases() {
-        (leaderLeases, peonLease) = (
-            LeaderLeases(peons: member.quorumPeers, at: environment.monotonicTime), PeonLease()
-        )
+        leaderLeases = LeaderLeases(peons: member.quorumPeers, at: environment.monotonicTime)
+        peonLease = PeonLease()
         featureMaps = [:]
         pace.quorumChanged()
     }
@@ -54,25 +57,30 @@ extension Paxos {
 
     /// Gives all peons a new lease, which they have to acknowledge (`extend_lease`).
     func extendLease() {
-        let (now, tunables) = (environment.monotonicTime, member.tunables)
+        let now = environment.monotonicTime
+        let tunables = member.tunables
+        // A silent peon limits the leases of the others, because its lease promise covers at most two periods.
+        let latestEnd = leaderLeases.acknowledged + tunables.lease * 2
+        let duration = min(tunables.lease, latestEnd - now)
         var lease = message(.lease)
-        lease.leaseTimestamp = lease.sentTimestamp.advanced(
-            by: min(tunables.lease, leaderLeases.acknowledged + tunables.lease * 2 - now))
+        lease.leaseTimestamp = lease.sentTimestamp.advanced(by: duration)
         leaderLeases.noteRenewal(expiring: lease.leaseTimestamp, at: now)
-        promiseLease()
+        extendLeasePromise()
         for peon in member.quorumPeers { member.send(lease, toRank: peon) }
         reads.repeatRound()
         if !timers.leaseAck.isRunning {
             timers.leaseAck.start(after: tunables.leaseAckTimeout) { [self] in leaseAckTimedOut() }
         }
-        timers.renewal.start(after: tunables.leaseRenewInterval) { [self] in if isActive { extendLease() } }
+        timers.renewal.start(after: tunables.leaseRenewInterval) { [self] in
+            // During a round, the renewal is left to ``renewAfterCommit()``.
+            if isActive { extendLease() }
+        }
     }
 
     /// Replaces the leases that the peons gave up to accept a value, or makes up for a renewal that the round has prevented.
     func renewAfterCommit() {
-        var isNeeded = member.mode.usesLeases || !timers.renewal.isRunning
-        if member.hasFault(.starveLeases) { isNeeded = false }
-        if isNeeded { extendLease() }
+        let hasMissedRenewal = !timers.renewal.isRunning
+        if member.mode.usesLeases || hasMissedRenewal { extendLease() }
     }
 
     func handleLeaseAck(_ message: MMonPaxos, from rank: Int) {
@@ -102,9 +110,10 @@ extension Paxos {
         resetLeaseTimeout()
         acknowledge(message, to: rank)
         reads.repeatRound()
-        // The value that this peon has accepted may be committed by now.
+        // A peon that has accepted a value takes no lease, because that value may be committed by now.
         guard state != .updating else { return }
-        (state, peonLease) = (.active, PeonLease(message, at: environment.monotonicTime))
+        state = .active
+        peonLease = PeonLease(message, at: environment.monotonicTime)
         resumeAsPeon()
     }
 
@@ -112,12 +121,21 @@ extension Paxos {
         var reply = message(.leaseAck)
         reply.leaseTimestamp = lease.leaseTimestamp
         reply.featureMap = member.delegate.encodedFeatureMap
-        promiseLease()
+        extendLeasePromise()
         member.send(reply, toRank: leader)
     }
 
     func resetLeaseTimeout() {
         timers.lease.start(after: member.tunables.leaseAckTimeout) { [self] in leaseTimedOut() }
+    }
+
+    /// Counts a missed heartbeat as the timeout that would have noticed the same failure in Ceph.
+    func countMissedHeartbeat() {
+        if member.isLeader {
+            counters.leaseAckTimeouts += 1
+        } else {
+            counters.leaseTimeouts += 1
+        }
     }
 
     private func leaseTimedOut() {

@@ -4,7 +4,7 @@ import CephMessages
 import MonitorStore
 import NIOCore
 
-/// The peon's side of a Paxos round.
+/// The peon's side of a round (phase 2): it accepts the leader's value, and applies the commit.
 extension Paxos {
     /// Starts as a peon and waits for the leader's `collect` (`peon_init`).
     func startAsPeon() {
@@ -16,15 +16,19 @@ extension Paxos {
     /// Handles the messages that arrived during a write. Requests that one message wakes are served before
     /// the next message: a busy leader sends a lease and the `begin` that revokes it back to back.
     func handleHeldMessages() {
-        guard !writer.isBusy, !held.isEmpty else { return }
-        handle(held.removeFirst(), from: member.leader)
-        if !held.isEmpty { member.delegate.atEndOfTurn(.follow) { [self] in handleHeldMessages() } }
+        guard !writer.isBusy, !heldMessages.isEmpty else { return }
+        handle(heldMessages.removeFirst(), from: member.leader)
+        handleHeldMessagesAfterRequests()
     }
 
+    private func handleHeldMessagesAfterRequests() {
+        guard !heldMessages.isEmpty else { return }
+        member.delegate.atEndOfTurn(.follow) { [self] in handleHeldMessages() }
+    }
+
+    /// Accepts the leader's value for the next version, if it has the promised proposal number (`handle_begin`).
     func handleBegin(_ message: MMonPaxos, from rank: Int) {
-        var promised = acceptedPN
-        if member.hasFault(.acceptLowerNumber) { promised = message.pn }
-        guard message.pn >= promised else {
+        guard message.pn >= acceptedPN else {
             return environment.log(
                 10, .paxos, "ignoring begin with pn \(message.pn), below accepted pn \(acceptedPN)")
         }
@@ -32,7 +36,8 @@ extension Paxos {
             return environment.log(10, .paxos, "ignoring begin for a version other than the next")
         }
         let version = lastCommitted + 1
-        guard message.pn == promised, let value = message.values[version] else {
+        // A higher proposal number means that this peon has missed the leader's `collect`.
+        guard message.pn == acceptedPN, let value = message.values[version] else {
             environment.log(0, .paxos, "begin is out of order: pn \(message.pn), lc \(message.lastCommitted)")
             return member.bootstrap()
         }
@@ -46,23 +51,17 @@ extension Paxos {
         else { return }
         state = .updating
         round = PaxosRound(accepting: value)
-        let heldLease = peonLease
+        // The peon gives up its lease, because the leader may commit as soon as it has the reply.
         peonLease = PeonLease()
-        if member.hasFault(.keepLeaseWhenAccepting) { peonLease = heldLease }
         resetLeaseTimeout()
         storeAndAccept(message, as: version, from: rank)
     }
 
     /// Writes the round's value durably, and only then tells the leader that it is accepted.
     private func storeAndAccept(_ begin: MMonPaxos, as version: UInt64, from rank: Int) {
-        var transaction = accepting(round.value, as: version, pn: begin.pn)
-        if member.hasFault(.skipAcceptedValue) { transaction = StoreTransaction() }
+        let transaction = accepting(round.value, as: version, pn: begin.pn)
         counters.begins += 1
         counters.begun.add(transaction)
-        if member.hasFault(.acknowledgeUnsynced) {
-            sendAccept(for: begin, to: rank)
-            return writer.write(transaction, sync: false) { [self] in handleHeldMessages() }
-        }
         let started = environment.monotonicTime
         writer.write(transaction, sync: true) { [self] in
             counters.beginLatency.add(environment.monotonicTime - started)
@@ -75,31 +74,30 @@ extension Paxos {
         // The leader commits once all members have accepted, and assumes that no peon still serves the
         // previous version. A peon that did would return stale data after another client's write had been
         // acknowledged.
-        var holdsLease = isLeaseValid
-        if member.hasFault(.readWithoutLease) { holdsLease = false }
         guard
             member.require(
-                !holdsLease, "a peon gives up its lease before it accepts a value",
+                !isLeaseValid, "a peon gives up its lease before it accepts a value",
                 "its lease is still valid")
         else { return }
         var reply = message(.accept)
         reply.pn = begin.pn
         reply.epoch = begin.epoch
-        promiseLease()
+        extendLeasePromise()
         member.send(reply, toRank: rank)
     }
 
+    /// Applies the values that the leader has committed (`handle_commit`).
     func handleCommit(_ message: MMonPaxos) {
         counters.commits += 1
         storeCommitted(in: message) { [self] isNew in
             guard isNew else { return handleHeldMessages() }
-            guard refresh() else { return }
+            guard refreshOrLeaveQuorum() else { return }
             if state == .updating {
                 state = .active
                 resetLeaseTimeout()
                 resumeAsPeon()
             }
-            if !held.isEmpty { member.delegate.atEndOfTurn(.follow) { [self] in handleHeldMessages() } }
+            handleHeldMessagesAfterRequests()
         }
     }
 
@@ -115,24 +113,27 @@ extension Paxos {
         member.isPeon && state == .updating && version == lastCommitted + 1 && value == round.value
     }
 
-    /// Stores committed values from a message (`store_state`).
+    /// Stores and applies the committed values of a message that this monitor lacks (`store_state`). A peon learns them
+    /// from `commit`, and a recovering leader from `last`.
     /// - Parameter done: called with whether any value was new.
     func storeCommitted(in message: MMonPaxos, _ done: @escaping (Bool) -> Void) {
+        // A value above the sender's `lastCommitted` is only accepted.
         let missing = message.values.filter { $0.key > lastCommitted && $0.key <= message.lastCommitted }
         guard let first = missing.first else { return done(false) }
-        guard first.key == lastCommitted + 1, missing.last?.key == lastCommitted + UInt64(missing.count)
-        else {
+        let newLast = lastCommitted + UInt64(missing.count)
+        let followsWithoutGap = first.key == lastCommitted + 1 && missing.last?.key == newLast
+        guard followsWithoutGap else {
             environment.log(
                 1, .paxos, "ignoring values from \(first.key), which do not follow \(lastCommitted)")
             return done(false)
         }
         var transaction = StoreTransaction()
         var committing = CommittedChanges()
+        for (version, value) in missing where !hasAccepted(value, as: version) {
+            transaction.put(StorePrefix.paxos, version, value)
+        }
+        transaction.put(.lastCommitted(StorePrefix.paxos), version: newLast)
         do {
-            for (version, value) in missing where !hasAccepted(value, as: version) {
-                transaction.put(StorePrefix.paxos, version, value)
-            }
-            transaction.put(.lastCommitted(StorePrefix.paxos), version: lastCommitted + UInt64(missing.count))
             for (version, value) in missing {
                 guard value.readableBytes > 0 else { throw MonitorStartError("paxos/\(version) is empty") }
                 let change = try member.changes(of: value)
@@ -144,14 +145,19 @@ extension Paxos {
             // others can continue without it.
             return member.fail("cannot decode a value that the quorum has committed: \(error)")
         }
-        let newLast = lastCommitted + UInt64(missing.count)
-        if member.isPeon { round = PaxosRound() } else { member.notify(.otherLeaderSeen) }
+        if member.isPeon {
+            round = PaxosRound()
+        } else {
+            // A leader lacks only values that another leader has committed.
+            member.notify(.otherLeaderSeen)
+        }
         counters.stores += 1
         counters.stored.add(transaction)
         let started = environment.monotonicTime
         // The leader's store alone must hold every commit, including the values that it learns in recovery.
-        hasUnsyncedCommit = !member.isLeader
-        writer.write(transaction, sync: member.isLeader) { [self, committing] in
+        let mustSync = member.isLeader
+        hasUnsyncedCommit = !mustSync
+        writer.write(transaction, sync: mustSync) { [self, committing] in
             counters.storeLatency.add(environment.monotonicTime - started)
             noteCommitted(newLast, committing)
             done(true)

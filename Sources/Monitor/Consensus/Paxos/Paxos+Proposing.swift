@@ -4,9 +4,10 @@ import CephMessages
 import MonitorStore
 import NIOCore
 
-/// The leader's side of a round: begin, accept, commit.
+/// The leader's side of a round (phase 2): begin, accept, commit.
 extension Paxos {
     /// Adds changes to the next round's proposal. The caller then calls ``triggerPropose()``.
+    /// - Parameter finisher: runs when the changes are committed, or when the quorum ends first.
     package func queue(_ transaction: StoreTransaction, finisher: @escaping (WakeReason) -> Void) {
         proposals.add(transaction, finisher: finisher)
     }
@@ -19,13 +20,13 @@ extension Paxos {
         }
     }
 
-    private var mayBeginRound: Bool {
-        if member.hasFault(.overlapRounds), isUpdating || isWriting { return true }
-        return isActive && !timers.pace.isRunning
-    }
+    private var mayBeginRound: Bool { isActive && !timers.pace.isRunning }
 
     /// Lets a peer's store sync catch up.
-    func slowDownForSync() { if member.isLeader { pace.slowDown(at: environment.monotonicTime) } }
+    func slowDownForSync() {
+        guard member.isLeader else { return }
+        pace.slowDown(at: environment.monotonicTime)
+    }
 
     private func proposePending() {
         // A member stores only one accepted, uncommitted value. A second round would overwrite the first
@@ -33,9 +34,7 @@ extension Paxos {
         guard
             member.require(
                 isActive, "a round begins only after the previous round has ended", "Paxos is \(state)")
-        else {
-            return
-        }
+        else { return }
         if let pause = pace.pause(at: environment.monotonicTime) {
             return timers.pace.start(after: pause) { [self] in triggerPropose() }
         }
@@ -49,12 +48,13 @@ extension Paxos {
     /// Begins a round for a value (`Paxos::begin`).
     /// - Parameter changes: the decoded value, if the caller has it.
     func begin(_ value: ByteBuffer, madeOf changes: StoreTransaction? = nil) {
-        let isFirst = lastCommitted == 0
-        round = PaxosRound(
-            proposing: isFirst ? markedAsFirst(value) : value, madeOf: isFirst ? nil : changes,
-            at: environment.monotonicTime)
-        var version = lastCommitted + 1
-        if member.hasFault(.reuseVersion) { version = max(lastCommitted, 1) }
+        let now = environment.monotonicTime
+        if lastCommitted == 0 {
+            round = PaxosRound(proposing: markedAsFirst(value), madeOf: nil, at: now)
+        } else {
+            round = PaxosRound(proposing: value, madeOf: changes, at: now)
+        }
+        let version = lastCommitted + 1
         // A committed version may already have been applied, acknowledged and copied, so it is never proposed
         // again.
         guard
@@ -66,13 +66,14 @@ extension Paxos {
         counters.begins += 1
         counters.begun.add(transaction)
         environment.log(10, .paxos, "begin for \(version) \(value.readableBytes) bytes")
-        if member.quorum.count == 1 { return commit(version, with: transaction) }
+        if member.quorum.count == 1 { return commit(version, unwrittenAcceptance: transaction) }
         for peer in member.quorumPeers {
             var message = message(.begin)
             message.values[version] = round.value
             message.pn = acceptedPN
             member.send(message, toRank: peer)
         }
+        // During a round, the accept timeout watches the peons.
         timers.leaseAck.cancel()
         timers.accept.start(after: member.tunables.acceptTimeout) { [self] in acceptTimedOut() }
         // The commit's sync makes this write durable before any peer or client relies on it.
@@ -92,7 +93,8 @@ extension Paxos {
             member.fail("a proposed value is not a transaction")
             return value
         }
-        guard changes.operations.first != transaction.operations.first else { return value }
+        let isMarked = changes.operations.first == transaction.operations.first
+        if isMarked { return value }
         transaction.append(changes)
         return CephEncoder.encode(transaction)
     }
@@ -106,27 +108,34 @@ extension Paxos {
         return transaction
     }
 
+    /// Counts a peon's acceptance of the current round's value (`handle_accept`).
     func handleAccept(_ message: MMonPaxos, from rank: Int) {
         guard isUpdating || isWriting else { return }
         guard message.pn == acceptedPN else {
             return environment.log(10, .paxos, "ignoring accept with old pn \(message.pn)")
         }
         guard message.lastCommitted == lastCommitted, member.quorum.contains(rank) else { return }
-        guard round.addAcceptance(of: rank) else { return }
-        commitIfAccepted()
+        let isNew = round.addAcceptance(of: rank)
+        if isNew { commitIfAccepted() }
     }
 
-    /// Commits once every member of the quorum has accepted: reads rely on that (`Paxos::handle_accept`).
+    /// Commits once every member of the quorum has accepted. A majority would make the value safe, but any member may
+    /// serve reads, and must therefore know that a commit is coming.
     private func commitIfAccepted() {
-        var isAccepted = round.acceptedBy == member.quorum
-        if member.hasFault(.commitWithMinority) { isAccepted = round.acceptedBy.contains(member.rank) }
-        guard isUpdating, isAccepted else { return }
+        guard isUpdating, round.acceptedBy == member.quorum else { return }
         let now = environment.monotonicTime
-        var haveOldLeasesExpired = now >= noCommitBefore
-        if member.hasFault(.commitUnderOldLease) { haveOldLeasesExpired = true }
-        guard haveOldLeasesExpired else {
+        // The commit also waits until the leases of earlier quorums have expired.
+        guard now >= noCommitBefore else {
             return timers.commit.start(after: noCommitBefore - now) { [self] in commitIfAccepted() }
         }
+        guard requireSafeCommit(at: now) else { return }
+        timers.accept.cancel()
+        leaderLeases.noteAcceptance(ofValueSent: round.started)
+        commit(lastCommitted + 1)
+    }
+
+    /// Asserts the two conditions that ``commitIfAccepted()`` has waited for.
+    private func requireSafeCommit(at now: Duration) -> Bool {
         // A member that has not accepted may still hold a lease. It may also lack the value, which would then
         // be lost with this monitor's disk.
         guard
@@ -134,43 +143,40 @@ extension Paxos {
                 round.acceptedBy == member.quorum,
                 "a value is committed only after all quorum members have accepted it",
                 "only ranks \(round.acceptedBy.sorted()) of \(member.quorum.sorted()) have")
-        else { return }
+        else { return false }
         // Monitors outside the quorum have not given up their leases from the previous leader, so those must
         // expire.
-        guard
-            member.require(
-                now >= noCommitBefore, "nothing is committed while a lease of an earlier quorum may hold",
-                "such a lease may be valid for another \(noCommitBefore - now)")
-        else { return }
-        timers.accept.cancel()
-        leaderLeases.noteAcceptance(ofValueSent: round.started)
-        commit(lastCommitted + 1, with: StoreTransaction())
+        return member.require(
+            now >= noCommitBefore, "nothing is committed while a lease of an earlier quorum may hold",
+            "such a lease may be valid for another \(noCommitBefore - now)")
     }
 
     /// Applies the value and marks it as committed, in one durable write (`commit_start`).
-    private func commit(_ version: UInt64, with accepted: StoreTransaction) {
-        var transaction = accepted
+    /// - Parameter unwrittenAcceptance: in a quorum of one, the leader's acceptance, which joins the same write.
+    private func commit(_ version: UInt64, unwrittenAcceptance: StoreTransaction = StoreTransaction()) {
+        var transaction = unwrittenAcceptance
         transaction.put(.lastCommitted(StorePrefix.paxos), version: version)
         var committing = CommittedChanges()
         do {
-            let change =
-                try round.takeChanges().map { member.delegate.changes(in: $0) }
-                ?? member.changes(of: round.value)
+            let change = try takeChangesOfRound()
             try committing.note(change, countersOf: member.prefixesWithCounters)
             transaction.append(change)
         } catch {
             return member.fail("paxos/\(version) is not a transaction: \(error)")
         }
-        state = state == .updatingPrevious ? .writingPrevious : .writing
+        state = (state == .updatingPrevious) ? .writingPrevious : .writing
         counters.commits += 1
         counters.committed.add(transaction)
-        var sync = true
-        if member.hasFault(.skipCommitSync) { sync = false }
-        if member.hasFault(.readWhileWriting) { announceCommit(version) }
-        writer.write(transaction, sync: sync) { [self, committing] in
+        writer.write(transaction, sync: true) { [self, committing] in
             noteCommitted(version, committing)
-            committed(version)
+            finishCommit(version)
         }
+    }
+
+    /// The store changes of the round's value, which is decoded only if this leader has not built it.
+    private func takeChangesOfRound() throws -> StoreTransaction {
+        guard let built = round.takeChanges() else { return try member.changes(of: round.value) }
+        return member.delegate.changes(in: built)
     }
 
     /// Lets the peons apply the value and reply to their clients. The commit must be durable in the leader's store.
@@ -183,11 +189,12 @@ extension Paxos {
         for peer in member.quorumPeers { member.send(message, toRank: peer) }
     }
 
-    private func committed(_ version: UInt64) {
+    /// Passes a durable commit on to the peons, the services and the waiting requests (`commit_finish`).
+    private func finishCommit(_ version: UInt64) {
         state = .refresh
         announceCommit(version)
-        let (started, now) = (round.started, environment.monotonicTime)
-        pace.noteRound(from: started, to: now)
+        let started = round.started
+        pace.noteRound(from: started, to: environment.monotonicTime)
         if member.quorum.count > 1 { renewAfterCommit() }
         round = PaxosRound()
         let result = refreshServices()
@@ -196,6 +203,7 @@ extension Paxos {
         for finisher in proposals.takeCommitted() { finisher(.ready) }
         // Requests that changed the monmap get their replies before the change dissolves the quorum.
         if result == .mustBootstrap { return member.bootstrap() }
+        // A finisher may have ended the quorum.
         guard state == .refresh else { return }
         finishRound()
     }
@@ -205,6 +213,7 @@ extension Paxos {
         state = .active
         wakeActiveWaiters()
         wakeReadableWaiters()
+        // A waiter may have ended the quorum.
         guard isActive else { return }
         trimIfDue()
         triggerPropose()
@@ -219,15 +228,18 @@ extension Paxos {
 
     // MARK: Trimming
 
+    /// Proposes to erase the oldest values of the log, once it has grown well beyond `paxos_min` versions.
     private func trimIfDue() {
         guard member.isLeader, !isTrimming, lastCommitted >= firstCommitted else { return }
-        let available = lastCommitted - firstCommitted
-        guard available > member.tunables.paxosMin &+ member.tunables.paxosTrimMin else { return }
-        // A longer log spares a monitor with a slow disk the full sync, which would delay its return.
-        if !member.abstainingRanks.isEmpty, available / 10 <= member.tunables.paxosMin { return }
-        var end = min(
-            lastCommitted - member.tunables.paxosMin, firstCommitted &+ member.tunables.paxosTrimMax)
-        if member.hasFault(.trimNewest) { end = lastCommitted + 1 }
+        let tunables = member.tunables
+        let logLength = lastCommitted - firstCommitted
+        guard logLength > tunables.paxosMin &+ tunables.paxosTrimMin else { return }
+        // A log of up to ten times the usual length spares a monitor with a slow disk the full sync, which would delay
+        // its return.
+        let isSlowMonitorAway = !member.abstainingRanks.isEmpty
+        if isSlowMonitorAway, logLength / 10 <= tunables.paxosMin { return }
+        // The first version that stays.
+        let end = min(lastCommitted - tunables.paxosMin, firstCommitted &+ tunables.paxosTrimMax)
         guard firstCommitted < end else { return }
         // The newest value is needed by lagging members to catch up, and by this monitor when it starts.
         guard
@@ -241,8 +253,8 @@ extension Paxos {
             transaction.erase(StorePrefix.paxos, String(version))
         }
         transaction.put(.firstCommitted(StorePrefix.paxos), version: end)
-        if member.tunables.compactOnTrim {
-            // In a repaired store, `first_committed` can be 0.
+        if tunables.compactOnTrim {
+            // The range begins one version early, as in Ceph. In a repaired store, `first_committed` can be 0.
             let start = max(firstCommitted, 1) - 1
             transaction.compact(StorePrefix.paxos, from: String(start), to: String(end))
         }

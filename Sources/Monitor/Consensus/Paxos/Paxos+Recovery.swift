@@ -4,7 +4,7 @@ import CephMessages
 import MonitorStore
 import NIOCore
 
-/// Recovery: before a new leader proposes, it learns which values the quorum has committed and accepted.
+/// Recovery (phase 1): before a new leader proposes, it learns which values the quorum has committed and accepted.
 extension Paxos {
     /// Starts as the leader (`leader_init`).
     /// - Parameter noCommitBefore: the monotonic time at which the leases of earlier quorums have expired.
@@ -12,24 +12,26 @@ extension Paxos {
         counters.startsAsLeader += 1
         self.noCommitBefore = noCommitBefore
         startTerm()
-        if member.quorum.count == 1 { recoverAlone() } else { collect(above: 0) }
+        if member.quorum.count == 1 {
+            recoverAlone()
+        } else {
+            collect(above: 0)
+        }
     }
 
     /// Recovery in a quorum of one: a value that was accepted but not committed is simply proposed again.
     private func recoverAlone() {
         do {
-            guard let uncommitted = try uncommittedFromStore() else {
-                guard hasUnsyncedCommit else {
-                    state = .active
-                    return
-                }
-                // This store is the only one now, so its last commits as a peon must be durable before they are served.
-                hasUnsyncedCommit = false
-                return writer.write(StoreTransaction(), sync: true) { [self] in finishRound() }
-            }
-            repropose(uncommitted.value)
+            if let uncommitted = try uncommittedFromStore() { return repropose(uncommitted.value) }
         } catch {
-            member.fail("\(error)")
+            return member.fail("\(error)")
+        }
+        if hasUnsyncedCommit {
+            // This store is the only one now, so its last commits as a peon must be durable before they are served.
+            hasUnsyncedCommit = false
+            writer.write(StoreTransaction(), sync: true) { [self] in finishRound() }
+        } else {
+            state = .active
         }
     }
 
@@ -42,16 +44,12 @@ extension Paxos {
     /// Reads the value that this monitor accepted but did not commit.
     private func uncommittedFromStore() throws -> UncommittedValue? {
         let version = lastCommitted + 1
-        guard let value = try store.value(of: StoreKey(StorePrefix.paxos, String(version))),
-            value.readableBytes > 0
-        else {
-            return nil
-        }
-        if member.hasFault(.dropPendingVersion) { return nil }
+        guard let value = try storedValue(of: version), value.readableBytes > 0 else { return nil }
         let pendingVersion = try store.version(.pendingVersion) ?? 0
         let pendingPN = try store.version(.pendingPN) ?? 0
-        // Stores that predate `pending_pn` hold only the value. Any proposal number above 0 will do for them.
-        let pn = pendingVersion == version && pendingPN != 0 ? pendingPN : acceptedPN
+        // Stores that predate `pending_pn` hold only the value. As in Ceph, the promised number then stands in for it.
+        let hasStoredNumber = pendingVersion == version && pendingPN != 0
+        let pn = hasStoredNumber ? pendingPN : acceptedPN
         return UncommittedValue(version: version, pn: pn, value: value)
     }
 
@@ -73,6 +71,7 @@ extension Paxos {
         let started = environment.monotonicTime
         writer.write(transaction, sync: true) { [self] in
             counters.proposalNumberLatency.add(environment.monotonicTime - started)
+            // A newer `collect` may have begun during the write.
             guard acceptedPN == number else { return }
             for peer in member.quorumPeers {
                 var message = self.message(.collect)
@@ -80,13 +79,17 @@ extension Paxos {
                 member.send(message, toRank: peer)
             }
             // As in Ceph, the leader's own sync does not count against the peons.
-            timers.collect.start(after: member.tunables.acceptTimeout) { [self] in
-                counters.collectTimeouts += 1
-                environment.log(1, .paxos, "collect timeout, calling fresh election")
-                member.bootstrap()
-            }
+            timers.collect.start(after: member.tunables.acceptTimeout) { [self] in collectTimedOut() }
         }
     }
+
+    private func collectTimedOut() {
+        counters.collectTimeouts += 1
+        environment.log(1, .paxos, "collect timeout, calling fresh election")
+        member.bootstrap()
+    }
+
+    // MARK: Promising, on a peon
 
     /// Replies to a leader's `collect` with this monitor's committed and accepted values (`handle_collect`).
     func handleCollect(_ message: MMonPaxos, from rank: Int) {
@@ -95,7 +98,7 @@ extension Paxos {
         state = .recovering
         peonLease = PeonLease()
         resetLeaseTimeout()
-        guard message.firstCommitted <= lastCommitted &+ 1 || message.firstCommitted <= 1 else {
+        guard canCatchUp(fromLogStartingAt: message.firstCommitted) else {
             environment.log(
                 1, .paxos,
                 "the leader's log begins at \(message.firstCommitted), but this monitor's log ends at \(lastCommitted)"
@@ -103,50 +106,53 @@ extension Paxos {
             return member.bootstrap()
         }
         var transaction = StoreTransaction()
-        let isHigher = message.pn > acceptedPN
-        var makesPromise = isHigher
-        if member.hasFault(.acceptLowerNumber) { makesPromise = true }
-        if makesPromise { guard promise(toFollow: message.pn) else { return } }
-        if isHigher { transaction.put(.acceptedPN, version: acceptedPN) }
-        var reply = self.message(.last)
+        if message.pn > acceptedPN {
+            guard promise(toFollow: message.pn) else { return }
+            transaction.put(.acceptedPN, version: acceptedPN)
+        }
+        let reply: MMonPaxos
         do {
-            if message.lastCommitted < lastCommitted {
-                try share(with: &reply, from: message.lastCommitted)
-            }
-            if let uncommitted = try uncommittedFromStore() {
-                counters.uncommittedValues += 1
-                reply.values[uncommitted.version] = uncommitted.value
-                reply.uncommittedPN = uncommitted.pn
-            }
+            reply = try makeLast(answering: message)
         } catch {
             return member.fail("\(error)")
         }
-        // Ranks change, so two leaders may generate the same proposal number. A number that was promised to
-        // an earlier leader is refused by replying with a higher one.
-        let isTaken = message.pn == acceptedPN && promisedEpoch != member.electionEpoch
-        reply.pn = isTaken ? acceptedPN &+ 1 : acceptedPN
-        let answer = reply
-        if transaction.isEmpty {
-            member.send(answer, toRank: rank)
-        } else {
-            counters.collects += 1
-            counters.collected.add(transaction)
-            let started = environment.monotonicTime
-            writer.write(transaction, sync: true) { [self] in
-                counters.collectLatency.add(environment.monotonicTime - started)
-                member.send(answer, toRank: rank)
-                handleHeldMessages()
-            }
+        if transaction.isEmpty { return member.send(reply, toRank: rank) }
+        // A new promise must be durable before the leader learns of it.
+        counters.collects += 1
+        counters.collected.add(transaction)
+        let started = environment.monotonicTime
+        writer.write(transaction, sync: true) { [self] in
+            counters.collectLatency.add(environment.monotonicTime - started)
+            member.send(reply, toRank: rank)
+            handleHeldMessages()
         }
     }
 
-    /// Adds the values that a peer lacks to a message (`share_state`).
-    private func share(with message: inout MMonPaxos, from peerLast: UInt64) throws {
+    /// Whether a peer's log has the next version that this monitor needs. Otherwise only a store sync can help.
+    private func canCatchUp(fromLogStartingAt first: UInt64) -> Bool { first <= lastCommitted &+ 1 }
+
+    /// Builds the reply to `collect`. It is a promise if it has the leader's proposal number, and a refusal if it has a
+    /// higher one.
+    private func makeLast(answering collect: MMonPaxos) throws -> MMonPaxos {
+        var reply = message(.last)
+        try addCommittedValues(after: collect.lastCommitted, to: &reply)
+        if let uncommitted = try uncommittedFromStore() {
+            counters.uncommittedValues += 1
+            reply.values[uncommitted.version] = uncommitted.value
+            reply.uncommittedPN = uncommitted.pn
+        }
+        // Ranks change, so two leaders may generate the same proposal number. A number that was promised to
+        // an earlier leader is refused by replying with a higher one.
+        let isTaken = collect.pn == acceptedPN && promisedEpoch != member.electionEpoch
+        reply.pn = isTaken ? acceptedPN &+ 1 : acceptedPN
+        return reply
+    }
+
+    /// Adds the committed values that a peer lacks to a message (`share_state`).
+    private func addCommittedValues(after peerLast: UInt64, to message: inout MMonPaxos) throws {
         guard peerLast < lastCommitted else { return }
         for version in (peerLast + 1)...lastCommitted {
-            guard let value = try store.value(of: StoreKey(StorePrefix.paxos, String(version))) else {
-                continue
-            }
+            guard let value = try storedValue(of: version) else { continue }
             message.values[version] = value
         }
         counters.shares += 1
@@ -154,6 +160,8 @@ extension Paxos {
         counters.sharedBytes.add(message.values.reduce(0) { $0 + $1.value.readableBytes })
         message.lastCommitted = lastCommitted
     }
+
+    // MARK: Counting promises, on the leader
 
     /// Handles a peon's reply to `collect` (`handle_last`).
     func handleLast(_ message: MMonPaxos, from rank: Int) {
@@ -163,7 +171,7 @@ extension Paxos {
             return writer.whenIdle { [self] in handleLast(message, from: rank) }
         }
         recovery.note(lastCommitted: message.lastCommitted, of: rank)
-        guard message.firstCommitted <= lastCommitted &+ 1 else {
+        guard canCatchUp(fromLogStartingAt: message.firstCommitted) else {
             environment.log(
                 1, .paxos,
                 "rank \(rank)'s log begins at \(message.firstCommitted), but this monitor's log ends at \(lastCommitted)"
@@ -171,7 +179,9 @@ extension Paxos {
             return member.bootstrap()
         }
         storeCommitted(in: message) { [self] isNew in
-            if isNew, !refresh() { return }
+            if isNew {
+                guard refreshOrLeaveQuorum() else { return }
+            }
             countPromise(message, from: rank)
         }
     }
@@ -184,14 +194,12 @@ extension Paxos {
                 1, .paxos, "rank \(peer) is at \(last), but this monitor's log begins at \(firstCommitted)")
             return member.bootstrap()
         }
-        if message.pn > acceptedPN {
-            return collect(above: message.pn)
-        }
+        // The peon has promised a higher number, so recovery starts again above it.
+        if message.pn > acceptedPN { return collect(above: message.pn) }
+        // A lower number answers an earlier `collect`.
         guard message.pn == acceptedPN else { return }
-        guard recovery.addPromise(message, from: rank, lastCommitted: lastCommitted) else { return }
-        var haveAllPromised = recovery.promisedBy == member.quorum
-        if member.hasFault(.leadUnpromised) { haveAllPromised = true }
-        if haveAllPromised { finishRecovery() }
+        let isNew = recovery.addPromise(message, from: rank, lastCommitted: lastCommitted)
+        if isNew, recovery.promisedBy == member.quorum { finishRecovery() }
     }
 
     /// Ends recovery once all members have replied: brings them up to date, and proposes any value that an
@@ -209,18 +217,17 @@ extension Paxos {
         for (peer, last) in recovery.peers(lacking: lastCommitted) {
             var commit = message(.commit)
             do {
-                try share(with: &commit, from: last)
+                try addCommittedValues(after: last, to: &commit)
             } catch {
                 return member.fail("\(error)")
             }
             member.send(commit, toRank: peer)
         }
-        var uncommitted = recovery.valueToRepropose(as: lastCommitted + 1)
-        if member.hasFault(.forgetUncommitted) { uncommitted = nil }
-        if let uncommitted { return repropose(uncommitted) }
+        if let value = recovery.valueToRepropose(as: lastCommitted + 1) { return repropose(value) }
         state = .refresh
-        guard refresh() else { return }
+        guard refreshOrLeaveQuorum() else { return }
         for finisher in proposals.takeCommitted() { finisher(.ready) }
+        // A finisher may have ended the quorum.
         guard state == .refresh else { return }
         extendLease()
         finishRound()

@@ -11,6 +11,19 @@ import NIOCore
 /// applied to the store. A member's persistent state is in `last_committed`, `last_pn`, `accepted_pn`,
 /// `pending_v` and `pending_pn`.
 ///
+/// This is Multi-Paxos, with Ceph's names:
+///
+/// | here | in the literature |
+/// | --- | --- |
+/// | peon | an acceptor and learner that is not the leader |
+/// | version | instance, or slot |
+/// | `pn` | proposal number, or ballot |
+/// | `collect`, `last` | prepare and promise (phase 1), once per leader |
+/// | `begin`, `accept` | accept and accepted (phase 2), once per version |
+///
+/// The quorum is not any majority, but the fixed set of monitors that voted in the last election. Both phases wait for
+/// all of its members, and a silent member causes a new election (``QuorumMember/bootstrap()``).
+///
 /// Differences from Ceph, which peers cannot notice:
 /// - With a quorum of one, a value, its commit and its changes are one durable write.
 /// - The leader does not sync its own acceptance. It commits once all peons have accepted durably, and the
@@ -21,13 +34,19 @@ import NIOCore
 package final class Paxos {
     /// The states of Paxos (`Paxos::STATE_*`).
     package enum State: String, Sendable {
+        /// Outside a quorum, or in phase 1.
         case recovering
+        /// Between rounds.
         case active
+        /// The leader waits for acceptances, or a peon for the commit.
         case updating
-        /// Proposing again a value that an earlier leader left uncommitted.
+        /// Like `updating`, for a value that an earlier leader left uncommitted.
         case updatingPrevious = "updating-previous"
+        /// The leader writes the commit.
         case writing
+        /// Like `writing`, for a value that an earlier leader left uncommitted.
         case writingPrevious = "writing-previous"
+        /// The leader's services read the commit.
         case refresh
         case shutdown
 
@@ -39,11 +58,13 @@ package final class Paxos {
     let environment: any ConsensusEnvironment
     package internal(set) var state = State.recovering
 
+    /// The oldest version that trimming has left in the log.
     package private(set) var firstCommitted: UInt64 = 0
     package private(set) var lastCommitted: UInt64 = 0
     /// The largest proposal number that this monitor has generated.
     package private(set) var lastPN: UInt64 = 0
-    /// The largest proposal number that this monitor has promised to follow.
+    /// The largest proposal number that this monitor has promised to follow. Despite Ceph's name for it, no value need have
+    /// been accepted under this number.
     package private(set) var acceptedPN: UInt64 = 0
     /// The election epoch in which a peon promised `acceptedPN`; 0 if an earlier process promised it.
     private(set) var promisedEpoch: UInt32 = 0
@@ -54,12 +75,13 @@ package final class Paxos {
     var round = PaxosRound()
     var proposals = ProposalQueue()
     package var hasQueuedChanges: Bool { !proposals.isEmpty }
+    /// Whether a trim of the log is proposed, and not yet committed.
     var isTrimming = false
     var pace = RoundPace()
     /// Whether a power loss could undo the newest commit in this store, as on a peon.
     var hasUnsyncedCommit = false
     /// On a peon: the leader's messages that arrived during a write, in order.
-    var held: [MMonPaxos] = []
+    var heldMessages: [MMonPaxos] = []
     /// On a peon: the version of the leader's newest `commit`, which may not be applied yet.
     package private(set) var announcedVersion: UInt64 = 0
     let writer: PaxosWriter
@@ -81,8 +103,12 @@ package final class Paxos {
     package internal(set) var counters = PaxosCounters()
 
     struct Timers {
-        /// On the leader: the timeouts for the replies to `collect`, `begin` and `lease`.
-        let collect, accept, leaseAck: OneShotTimer
+        /// On the leader: the timeout for the replies to `collect`.
+        let collect: OneShotTimer
+        /// On the leader: the timeout for the replies to `begin`.
+        let accept: OneShotTimer
+        /// On the leader: the timeout for the replies to `lease`.
+        let leaseAck: OneShotTimer
         /// On the leader: delays a commit until `noCommitBefore`.
         let commit: OneShotTimer
         /// On the leader: delays the next round while a peer catches up.
@@ -93,9 +119,13 @@ package final class Paxos {
         let lease: OneShotTimer
 
         init(_ member: QuorumMember) {
-            (collect, accept, leaseAck) = (OneShotTimer(member), OneShotTimer(member), OneShotTimer(member))
+            collect = OneShotTimer(member)
+            accept = OneShotTimer(member)
+            leaseAck = OneShotTimer(member)
+            commit = OneShotTimer(member)
             pace = OneShotTimer(member)
-            (commit, renewal, lease) = (OneShotTimer(member), OneShotTimer(member), OneShotTimer(member))
+            renewal = OneShotTimer(member)
+            lease = OneShotTimer(member)
         }
 
         func cancelAll() {
@@ -113,13 +143,17 @@ package final class Paxos {
 
     var store: any KeyValueReader { environment.store }
 
+    /// Reads the value of a version, which may be committed or only accepted.
+    func storedValue(of version: UInt64) throws -> ByteBuffer? {
+        try store.value(of: StoreKey(StorePrefix.paxos, String(version)))
+    }
+
     /// Reads the state from the store.
     func load() throws {
         unreadChanges = CommittedChanges()
         leasePromise.storeLoaded(at: environment.monotonicTime)
         lastPN = try store.version(.lastPN) ?? 0
         acceptedPN = try store.version(.acceptedPN) ?? 0
-        if member.hasFault(.reuseProposalNumber) { (lastPN, acceptedPN) = (0, 0) }
         lastCommitted = try store.version(.lastCommitted(StorePrefix.paxos)) ?? 0
         firstCommitted = try store.version(.firstCommitted(StorePrefix.paxos)) ?? 0
         guard firstCommitted <= lastCommitted else {
@@ -128,7 +162,7 @@ package final class Paxos {
         }
         try Self.checkVersion(lastCommitted, StorePrefix.paxos)
         guard lastCommitted > 0 else { return }
-        guard let value = try store.value(of: StoreKey(StorePrefix.paxos, String(lastCommitted))) else {
+        guard let value = try storedValue(of: lastCommitted) else {
             throw MonitorStartError("paxos/\(lastCommitted), the last committed value, is not in the store")
         }
         // Returning peers are sent this value, so it must be decodable.
@@ -151,8 +185,8 @@ package final class Paxos {
 
     /// Whether this monitor has every value that an earlier quorum may have committed, or has accepted the last of them.
     var hasRecovered: Bool {
-        lastCommitted > 0 && member.isInQuorum
-            && (state == .active || state == .updating || state == .writing)
+        guard lastCommitted > 0, member.isInQuorum else { return false }
+        return state == .active || state == .updating || state == .writing
     }
 
     /// Whether the committed state includes `version`, and is the newest in this quorum. A reply to a client also needs the
@@ -163,10 +197,11 @@ package final class Paxos {
 
     /// Whether the quorum works, as far as this monitor can tell: no member is silent, or holds up a round.
     var isMakingProgress: Bool {
-        guard isReadable(), member.peers.areMembersResponsive else { return false }
-        return isActive
-            || environment.monotonicTime - round.started
-                < max(member.tunables.silenceTimeout, pace.roundTime * 2)
+        guard isReadable(), member.areMembersResponsive else { return false }
+        if isActive { return true }
+        // A round is overdue once it has lasted twice as long as the previous one, and longer than a silent member is given.
+        let roundTimeout = max(member.tunables.silenceTimeout, pace.roundTime * 2)
+        return environment.monotonicTime - round.started < roundTimeout
     }
 
     // MARK: Waiting
@@ -184,7 +219,9 @@ package final class Paxos {
     /// Generates and promises a proposal number above `floor` and above all that this monitor has seen. The last
     /// two digits are the rank, so no other monitor generates the same number (`get_new_proposal_number`).
     func promiseNewNumber(above floor: UInt64) -> UInt64 {
-        lastPN = (max(lastPN, acceptedPN, floor) / 100 &+ 1) &* 100 &+ UInt64(max(member.rank, 0))
+        let highest = max(lastPN, acceptedPN, floor)
+        let nextHundred = (highest / 100 &+ 1) &* 100
+        lastPN = nextHundred &+ UInt64(max(member.rank, 0))
         acceptedPN = lastPN
         return lastPN
     }
@@ -198,7 +235,8 @@ package final class Paxos {
                 number >= acceptedPN, "a promise is only replaced by one for a higher number",
                 "\(number) comes after \(acceptedPN)")
         else { return false }
-        (acceptedPN, promisedEpoch) = (number, member.electionEpoch)
+        acceptedPN = number
+        promisedEpoch = member.electionEpoch
         return true
     }
 
@@ -220,12 +258,12 @@ package final class Paxos {
         let began = environment.monotonicTime
         defer { counters.refreshLatency.add(environment.monotonicTime - began) }
         let result = member.delegate.didCommit(changes)
-        if result != .failed { member.scrub.versionCommitted() }
+        if result != .failed { member.versionCommitted() }
         return result
     }
 
-    /// Refreshes the services, and bootstraps if they require it. Returns whether the quorum continues.
-    func refresh() -> Bool {
+    /// Refreshes the services, and leaves the quorum if a new monmap requires it. Returns whether the quorum continues.
+    func refreshOrLeaveQuorum() -> Bool {
         let result = refreshServices()
         if result == .mustBootstrap { member.bootstrap() }
         return result == .done
@@ -235,28 +273,27 @@ package final class Paxos {
 
     /// Handles a Paxos message from another monitor.
     func receive(_ message: MMonPaxos, from rank: Int) {
-        if member.hasFault(.acceptLowerNumber), message.op == .begin { return handle(message, from: rank) }
         guard member.isInQuorum else { return }
         guard message.epoch <= member.electionEpoch else {
             environment.log(5, .mon, "a peer is in a later election epoch, bootstrapping")
             return member.bootstrap()
         }
         guard message.epoch == member.electionEpoch, !member.isLeavingQuorum else { return }
-        member.peers.heard(from: rank)
+        member.heard(from: rank)
         if message.op == .commit { announcedVersion = message.lastCommitted }
         handle(message, from: rank)
     }
 
     /// Handles a message of the current election epoch (`Paxos::dispatch`).
     func handle(_ message: MMonPaxos, from rank: Int) {
-        let (isLeader, isPeon) = (member.isLeader, member.isPeon)
-        var isFromLeader = rank == member.leader
-        if member.hasFault(.acceptLowerNumber) { isFromLeader = true }
+        let isLeader = member.isLeader
+        let isPeon = member.isPeon
+        let isFromLeader = rank == member.leader
         guard isLeader || (isPeon && isFromLeader) else { return }
         let isAboutLease = message.op == .lease || message.op == .leaseAck
         environment.log(isAboutLease ? 20 : 10, .paxos, "\(message) from rank \(rank)")
         // A message must see the changes of the write in progress, so it is held until that write completes.
-        if isPeon, writer.isBusy { return held.append(message) }
+        if isPeon, writer.isBusy { return heldMessages.append(message) }
         switch message.op {
         case .collect: if isPeon { handleCollect(message, from: rank) }
         case .last: if isLeader { handleLast(message, from: rank) }
@@ -285,7 +322,7 @@ package final class Paxos {
         timers.cancelAll()
         resetLeases()
         leasePromise.join(member.quorumNames)
-        promiseLease()
+        extendLeasePromise()
         round = PaxosRound()
         state = .recovering
         for finisher in proposals.abandon() { finisher(.again) }
@@ -295,7 +332,7 @@ package final class Paxos {
     /// (`Paxos::restart`). The caller must have waited for writes in progress (``PaxosWriter/whenIdle(_:)``).
     func restart() {
         state = .recovering
-        held = []
+        heldMessages = []
         resetLeases()
         counters.restarts += 1
         isTrimming = false

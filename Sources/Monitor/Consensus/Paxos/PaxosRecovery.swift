@@ -29,24 +29,34 @@ struct PaxosRecovery {
 
     /// The peers that have not committed `version`, in the order of their ranks.
     func peers(lacking version: UInt64) -> [(rank: Int, lastCommitted: UInt64)] {
-        lastCommittedByPeer.filter { $0.value < version }.sorted { $0.key < $1.key }.map {
-            ($0.key, $0.value)
-        }
+        lastCommittedByPeer
+            .map { (rank: $0.key, lastCommitted: $0.value) }
+            .filter { $0.lastCommitted < version }
+            .sorted { $0.rank < $1.rank }
     }
 
     /// Records a peon's promise and its uncommitted value. Returns false for a duplicate.
     /// - Parameter lastCommitted: the leader's last committed version.
     mutating func addPromise(_ reply: MMonPaxos, from peer: Int, lastCommitted: UInt64) -> Bool {
         guard promisedBy.insert(peer).inserted else { return false }
-        let next = lastCommitted &+ 1
         // An uncommitted value is obsolete once its version has been committed.
-        if uncommitted?.version != next { uncommitted = nil }
-        if reply.uncommittedPN > 0, reply.uncommittedPN >= uncommitted?.pn ?? 0,
-            reply.lastCommitted == lastCommitted, let value = reply.values[next]
-        {
-            uncommitted = UncommittedValue(version: next, pn: reply.uncommittedPN, value: value)
+        if uncommitted?.version != lastCommitted &+ 1 { uncommitted = nil }
+        if let reported = Self.uncommittedValue(in: reply, following: lastCommitted) {
+            // Of several accepted values, only that with the highest proposal number can have been committed.
+            let highestSoFar = uncommitted?.pn ?? 0
+            if reported.pn >= highestSoFar { uncommitted = reported }
         }
         return true
+    }
+
+    /// The value that a peon has accepted for the version after the leader's last commit; nil if it has none.
+    private static func uncommittedValue(in reply: MMonPaxos, following lastCommitted: UInt64)
+        -> UncommittedValue?
+    {
+        let next = lastCommitted &+ 1
+        guard reply.uncommittedPN > 0, reply.lastCommitted == lastCommitted, let value = reply.values[next]
+        else { return nil }
+        return UncommittedValue(version: next, pn: reply.uncommittedPN, value: value)
     }
 
     /// The value that the leader must propose as `version` before any new one; nil if no member has one.

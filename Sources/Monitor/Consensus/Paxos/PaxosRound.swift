@@ -14,10 +14,9 @@ struct PaxosRound {
     init() {}
 
     /// Starts a round on the leader.
-    init(
-        proposing value: ByteBuffer, madeOf changes: StoreTransaction?, at now: Duration
-    ) {
-        (self.value, self.changes) = (value, changes)
+    init(proposing value: ByteBuffer, madeOf changes: StoreTransaction?, at now: Duration) {
+        self.value = value
+        self.changes = changes
         started = now
     }
 

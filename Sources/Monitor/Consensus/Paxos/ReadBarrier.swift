@@ -16,12 +16,15 @@ package struct ReadTicket {
 /// - A newer quorum needs the votes of a majority, and a monitor leaves its quorum when it votes. If a majority is still in this
 ///   quorum after a read has arrived, no newer quorum had committed anything by then.
 ///
-/// In a quorum with Ceph's leases, a valid lease replaces both rules.
+/// For the second rule, a member numbers its requests for confirmation. Such a round has nothing to do with a Paxos round,
+/// and resembles Raft's ReadIndex. In a quorum with Ceph's leases, a valid lease replaces both rules.
 package final class ReadBarrier: MemberComponent {
     unowned let member: QuorumMember
+    /// The newest round that this monitor has begun.
     private var sentRound: UInt64 = 0
     /// The newest round that a majority has confirmed.
     private var confirmedRound: UInt64 = 0
+    /// The newest round that each peer has confirmed, by rank.
     private var replies: [Int: UInt64] = [:]
     /// In the order of arrival, so that no request overtakes an earlier one of its session.
     private var waiting = Deque<(ticket: ReadTicket, action: Waiters.Action)>()
@@ -30,21 +33,25 @@ package final class ReadBarrier: MemberComponent {
     init(member: QuorumMember) { self.member = member }
 
     /// Returns the request's ticket for this quorum; nil until Paxos has recovered.
-    /// - Parameter needsMajority: false for a report whose sender does not take the reply for the newest state.
+    /// - Parameters:
+    ///   - old: the ticket from an earlier attempt, which stays valid within its quorum.
+    ///   - needsMajority: false for a report whose sender does not rely on the reply to show the newest state.
     package func ticket(renewing old: ReadTicket? = nil, needsMajority: Bool = true) -> ReadTicket? {
         guard paxos.hasRecovered else { return nil }
         if let old, old.epoch == member.electionEpoch { return old }
-        let isConfirmed = !needsMajority || member.quorum.count == 1 || member.mode.usesLeases
+        let needsConfirmation = needsMajority && member.quorum.count > 1 && !member.mode.usesLeases
+        // The leader may already have committed the value that this peon has accepted.
+        let awaitsCommit = member.isPeon && paxos.isUpdating
         return ReadTicket(
             epoch: member.electionEpoch,
-            version: paxos.lastCommitted + (member.isPeon && paxos.isUpdating ? 1 : 0),
-            round: isConfirmed ? 0 : sentRound + 1)
+            version: awaitsCommit ? paxos.lastCommitted + 1 : paxos.lastCommitted,
+            round: needsConfirmation ? sentRound + 1 : 0)
     }
 
+    /// Whether the request with this ticket may read now.
     package func admits(_ ticket: ReadTicket) -> Bool {
-        if member.hasFault(.readWithoutLease) { return true }
-        return member.mode.usesLeases
-            ? paxos.isReadable() : ticket.round <= confirmedRound && ticket.version <= paxos.lastCommitted
+        if member.mode.usesLeases { return paxos.isReadable() }
+        return ticket.round <= confirmedRound && ticket.version <= paxos.lastCommitted
     }
 
     /// Calls `action` when the ticket is worth another attempt, or with `again` if the quorum ends first.
@@ -67,9 +74,11 @@ package final class ReadBarrier: MemberComponent {
         }
     }
 
+    /// Asks a peer to confirm the newest round. ``PeerWatch`` uses the same message as its heartbeat.
     func sendHeartbeat(to peer: Int) { send(.confirm(round: sentRound), to: peer) }
 
-    /// Holds the message back during a stall. To the peer, that is a delay of the network.
+    /// Holds the message back while this monitor's disk is stalled, so that the peer gives up on this monitor. To the peer,
+    /// that is a delay of the network.
     private func send(_ message: PeerMessage, to peer: Int) {
         guard member.isStalled else { return member.send(message, to: peer) }
         let encoded = PeerCodec.encode(message, epoch: member.electionEpoch)
@@ -78,22 +87,36 @@ package final class ReadBarrier: MemberComponent {
         }
     }
 
-    /// A peon may reach no member but the leader. Unless those two are a majority, the leader also asks on its behalf.
+    /// Confirms a peer's round: this monitor is still in the same quorum.
     func confirm(_ round: UInt64, for peer: Int) {
         send(.confirmed(round: round), to: peer)
-        guard member.isLeader, monmap.majority > 2, round > 0, let ticket = ticket() else { return }
+        // A peon may reach no member but the leader. Unless those two are a majority, the leader also asks on its behalf.
+        let areTwoAMajority = monmap.majority <= 2
+        let isOnlyHeartbeat = round == 0
+        guard member.isLeader, !areTwoAMajority, !isOnlyHeartbeat, let ticket = ticket() else { return }
         wait(for: ticket) { [self] result in
             if result == .ready { member.send(.confirmedByMajority(round: round), to: peer) }
         }
     }
 
     func noteConfirmation(of round: UInt64, from peer: Int) {
-        guard round > replies[peer] ?? 0, round <= sentRound else { return }
+        let previous = replies[peer] ?? 0
+        guard round > previous, round <= sentRound else { return }
         replies[peer] = round
-        guard round > confirmedRound,
-            let agreed = replies.values.sorted(by: >).dropFirst(monmap.majority - 2).first
-        else { return }
+        guard round > confirmedRound, let agreed = newestRoundOfMajority else { return }
         noteMajority(for: agreed)
+    }
+
+    /// The newest round that a majority has confirmed; nil if too few peers have replied.
+    ///
+    /// A confirmation also counts for all earlier rounds. For example, a majority of five monitors needs two peers. If the
+    /// peers have confirmed the rounds 9, 7 and 4, two of them have reached round 7.
+    private var newestRoundOfMajority: UInt64? {
+        // This monitor is part of the majority.
+        let peersNeeded = monmap.majority - 1
+        guard replies.count >= peersNeeded else { return nil }
+        let newestFirst = replies.values.sorted(by: >)
+        return newestFirst.prefix(peersNeeded).last
     }
 
     func noteMajority(for round: UInt64) {
@@ -102,14 +125,22 @@ package final class ReadBarrier: MemberComponent {
         wake()
     }
 
+    /// Resumes the waiting requests in order, up to the first that may not read yet.
     func wake() {
-        while let first = waiting.first, admits(first.ticket) { waiting.removeFirst().action(.ready) }
+        while let first = waiting.first, admits(first.ticket) {
+            waiting.removeFirst()
+            first.action(.ready)
+        }
     }
 
     /// Ends the quorum's rounds, and returns the waiters.
     func abandon() -> [Waiters.Action] {
         roundTimer.cancel()
-        defer { (waiting, replies, sentRound, confirmedRound) = ([], [:], 0, 0) }
-        return waiting.map(\.action)
+        let actions = waiting.map(\.action)
+        waiting = []
+        replies = [:]
+        sentRound = 0
+        confirmedRound = 0
+        return actions
     }
 }

@@ -2,7 +2,11 @@
 struct RoundPace {
     /// At this interval, the default Paxos log lasts for ten seconds. Changes share rounds, so busy clients lose little.
     private static let intervalDuringSync = Duration.milliseconds(20)
+    /// How long one request of a syncing peer slows the rounds down.
     private static let requestLifetime = Duration.seconds(5)
+    private static let slowRoundTime = Duration.seconds(1)
+    /// How long after its end a slow round still counts.
+    private static let slowRoundMemory = Duration.seconds(60)
 
     private var slowUntil = Duration.zero
     private var lastStart = Duration.zero
@@ -16,16 +20,19 @@ struct RoundPace {
 
     /// How long the next round must wait; nil if it may begin.
     func pause(at now: Duration) -> Duration? {
-        let next = lastStart + Self.intervalDuringSync
-        return now < slowUntil && now < next ? next - now : nil
+        guard now < slowUntil else { return nil }
+        let nextStart = lastStart + Self.intervalDuringSync
+        return now < nextStart ? nextStart - now : nil
     }
 
     mutating func noteRound(from start: Duration, to end: Duration) {
-        (lastStart, roundTime) = (start, end - start)
+        lastStart = start
+        roundTime = end - start
     }
 
-    /// Whether a recent round took a second or more. An idle cluster has no newer round that could show a recovery.
+    /// Whether the latest round was slow. That fact expires, because an idle cluster has no newer round to replace it.
     func isSlow(at now: Duration) -> Bool {
-        roundTime >= .seconds(1) && now - lastStart < roundTime + .seconds(60)
+        let lastEnd = lastStart + roundTime
+        return roundTime >= Self.slowRoundTime && now - lastEnd < Self.slowRoundMemory
     }
 }

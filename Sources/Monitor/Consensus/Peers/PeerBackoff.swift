@@ -3,9 +3,16 @@
 /// A delay is remembered for a minute, or for as long as similar ones follow. Each further false alarm within a day
 /// quadruples that time, up to an hour.
 struct PeerBackoff {
+    private static let shortestMemory = Duration.seconds(60)
+    private static let longestMemory = Duration.seconds(3600)
+    private static let day = Duration.seconds(86400)
+
+    /// The wait that the peer's recent delays justify, until `expires`.
     private var learned = Duration.zero
     private var expires = Duration.zero
-    private var memory = Duration.seconds(60)
+    /// For how long a delay or a false refusal is remembered.
+    private var memory = PeerBackoff.shortestMemory
+    /// When this monitor last found that it had given up on a running peer.
     private var lastFalseAlarm: Duration?
     /// Until when the peer's refused connections mean nothing.
     private var distrustedUntil = Duration.zero
@@ -18,8 +25,11 @@ struct PeerBackoff {
     mutating func noteDelay(_ delay: Duration, wasGivenUp: Bool, at now: Duration) {
         if wasGivenUp { noteFalseAlarm(at: now) }
         let current = allowance(at: now)
-        guard delay * 4 > current else { return }
-        (learned, expires) = (max(current, delay * 2), now + memory)
+        let needed = delay * 2
+        // A much shorter delay must not keep a long wait alive.
+        guard needed * 2 > current else { return }
+        learned = max(current, needed)
+        expires = now + memory
     }
 
     /// Records that the peer was running although it refused a connection.
@@ -34,7 +44,11 @@ struct PeerBackoff {
     }
 
     private mutating func noteFalseAlarm(at now: Duration) {
-        let isRepeated = lastFalseAlarm.map { now - $0 < .seconds(86400) } ?? false
-        (memory, lastFalseAlarm) = (isRepeated ? min(memory * 4, .seconds(3600)) : .seconds(60), now)
+        if let lastFalseAlarm, now - lastFalseAlarm < Self.day {
+            memory = min(memory * 4, Self.longestMemory)
+        } else {
+            memory = Self.shortestMemory
+        }
+        lastFalseAlarm = now
     }
 }

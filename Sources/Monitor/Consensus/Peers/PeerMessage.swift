@@ -43,7 +43,7 @@ enum QuorumMode: UInt8, Comparable {
 /// The information that swift-ceph-mon adds to a vote.
 struct VoteTerms: Equatable {
     var mode: QuorumMode
-    /// How long leases that depend on the voter may still be valid.
+    /// How long leases that depend on the voter may still be valid (``LeasePromise``).
     var promise: Duration
     /// The ranks that hold no such lease.
     var released: Set<Int>

@@ -5,7 +5,16 @@ import CephEncoding
 /// Safety does not depend on this type. A wrong decision costs an election, and lengthens the peer's ``PeerBackoff``.
 final class PeerWatch: MemberComponent {
     /// The reasons for giving up on a peer. Each holds until the peer is heard again.
-    enum Absence { case silent, late, refused, resigned }
+    enum Absence {
+        /// The peer's heartbeats have stopped.
+        case silent
+        /// The peer did not propose or vote in time.
+        case late
+        /// The peer's address refuses connections.
+        case refused
+        /// The peer has announced that it takes no part.
+        case resigned
+    }
 
     private struct Peer {
         var backoff = PeerBackoff()
@@ -22,12 +31,17 @@ final class PeerWatch: MemberComponent {
     init(member: QuorumMember) { self.member = member }
 
     private var interval: Duration { member.tunables.silenceTimeout / 4 }
-    private var watched: [Int] { member.isLeader ? member.quorumPeers : member.isPeon ? [member.leader] : [] }
+
+    /// The ranks with which this monitor exchanges heartbeats: the leader watches its peons, and a peon its leader.
+    private var watched: [Int] {
+        if member.isLeader { return member.quorumPeers }
+        return member.isPeon ? [member.leader] : []
+    }
 
     func ranksChanged() { peers = [:] }
 
     func quorumFormed() {
-        for rank in member.quorum { peers[rank] = peers[rank].map { Peer(backoff: $0.backoff) } }
+        for rank in member.quorum { resetAllButBackoff(of: rank) }
         lastHeartbeat = environment.monotonicTime
         if member.mode == .heartbeats, !watched.isEmpty {
             heartbeat.start(after: interval) { [self] in beat() }
@@ -36,6 +50,11 @@ final class PeerWatch: MemberComponent {
 
     func stop() { heartbeat.cancel() }
 
+    private func resetAllButBackoff(of rank: Int) {
+        guard let peer = peers[rank] else { return }
+        peers[rank] = Peer(backoff: peer.backoff)
+    }
+
     // MARK: Waiting
 
     /// Begins to wait for a peer, unless it is awaited already, and returns when its backoff ends.
@@ -43,8 +62,8 @@ final class PeerWatch: MemberComponent {
         let now = environment.monotonicTime
         let since = peers[rank]?.awaitedSince ?? now
         peers[rank, default: Peer()].awaitedSince = since
-        return since
-            + max(peers[rank]?.backoff.allowance(at: now) ?? .zero, environment.diskActivity.electionTime)
+        let allowance = peers[rank]?.backoff.allowance(at: now) ?? .zero
+        return since + max(allowance, environment.diskActivity.electionTime)
     }
 
     func giveUp(on rank: Int, _ reason: Absence) { peers[rank, default: Peer()].absence = reason }
@@ -71,14 +90,16 @@ final class PeerWatch: MemberComponent {
     func heardProbe(from rank: Int) {
         guard !member.quorum.contains(rank) || absence(of: rank) != nil else { return }
         if absence(of: rank) == .silent { heard(from: rank) }
-        peers[rank] = peers[rank].map { Peer(backoff: $0.backoff) }
+        resetAllButBackoff(of: rank)
     }
 
     // MARK: Heartbeats
 
     private func beat() {
         guard !member.isLeavingQuorum else { return }
-        let (now, tunables) = (environment.monotonicTime, member.tunables)
+        let now = environment.monotonicTime
+        // Half an interval less, so that a heartbeat that runs slightly early does not add a whole interval.
+        let longestSilence = member.tunables.silenceTimeout - interval / 2
         // The time for which this monitor itself was stalled does not count against its peers.
         let stall = max(now - lastHeartbeat - interval, .zero)
         lastHeartbeat = now
@@ -93,22 +114,24 @@ final class PeerWatch: MemberComponent {
             peers[rank]?.awaitedSince = since
             // A peon asks only if the leader's own heartbeats are missing.
             if member.isLeader || since != nil { paxos.reads.sendHeartbeat(to: rank) }
-            if now >= expect(rank), let since, now - since >= tunables.silenceTimeout - interval / 2 {
-                silent.append(rank)
-            }
+            let backoffEnd = expect(rank)
+            if let since, now >= backoffEnd, now - since >= longestSilence { silent.append(rank) }
         }
         paxos.reads.repeatRound()
         guard !silent.isEmpty else { return heartbeat.start(after: interval) { [self] in beat() } }
         environment.log(0, .mon, "no heartbeat from rank \(silent.commaSeparated), calling new election")
-        if member.isLeader { paxos.counters.leaseAckTimeouts += 1 } else { paxos.counters.leaseTimeouts += 1 }
+        paxos.countMissedHeartbeat()
         for rank in silent { giveUp(on: rank, .silent) }
         member.startElection()
     }
 
     /// Whether no member has been silent for the shortest timeout.
     var areMembersResponsive: Bool {
-        let limit = environment.monotonicTime - member.tunables.silenceTimeout
-        return watched.allSatisfy { peers[$0]?.awaitedSince ?? limit >= limit }
+        let now = environment.monotonicTime
+        return watched.allSatisfy { rank in
+            guard let awaitedSince = peers[rank]?.awaitedSince else { return true }
+            return now - awaitedSince <= member.tunables.silenceTimeout
+        }
     }
 
     // MARK: Stopped processes
@@ -127,13 +150,14 @@ final class PeerWatch: MemberComponent {
             environment.log(0, .mon, "the sync provider is down; restarting the sync")
             return member.bootstrap()
         }
-        // Behind a firewall, a ceph-mon leader renews its own lease until Ceph's timeouts expire.
-        guard let rank = member.rank(of: addresses), rank != member.rank, absence(of: rank) != .resigned,
-            member.mode != .foreignLeader || rank != member.elector.lastWinner
+        guard let rank = member.rank(of: addresses), rank != member.rank, absence(of: rank) != .resigned
         else { return }
+        // Behind a firewall, a ceph-mon leader renews its own lease until Ceph's timeouts expire.
+        if member.mode == .foreignLeader, rank == member.elector.lastWinner { return }
         let now = environment.monotonicTime
         if member.quorum.contains(rank) { peers[rank]?.backoff.prolongDistrust(at: now) }
-        if peers[rank]?.backoff.trustsRefusal(at: now) ?? true { continueWithout(rank, .refused) }
+        let isTrusted = peers[rank]?.backoff.trustsRefusal(at: now) ?? true
+        if isTrusted { continueWithout(rank, .refused) }
     }
 
     /// Handles a peer's own report that it takes no part, which it may repeat.

@@ -9,7 +9,8 @@ struct PermitPolicy {
     /// Whether the other `members` are a majority, have a possible leader, and serve the monitor's site.
     func canSpare(_ rank: Int, of members: Set<Int>) -> Bool {
         let rest = members.subtracting([rank])
-        return rest.count >= majority && !rest.isSubset(of: disallowed)
-            && sites.allSatisfy { !$0.contains(rank) || !$0.isDisjoint(with: rest) }
+        let hasPossibleLeader = !rest.isSubset(of: disallowed)
+        let leavesSiteUnserved = sites.contains { $0.contains(rank) && $0.isDisjoint(with: rest) }
+        return rest.count >= majority && hasPossibleLeader && !leavesSiteUnserved
     }
 }

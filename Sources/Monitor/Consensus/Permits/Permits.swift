@@ -29,15 +29,9 @@ final class Permits: MemberComponent {
 
     /// Voids all permits, because they were granted for another quorum.
     func quorumFormed() {
-        (pending, holders) = (nil, [:])
+        pending = nil
+        holders = [:]
         succession.cancel()
-    }
-
-    func canSpare(_ rank: Int, of members: Set<Int>) -> Bool {
-        if member.hasFault(.leaveWithoutPermit) { return true }
-        return PermitPolicy(
-            majority: monmap.majority, disallowed: member.elector.disallowed, sites: member.delegate.sites
-        ).canSpare(rank, of: members)
     }
 
     /// Asks once. `use` runs if the permit arrives in time.
@@ -49,18 +43,25 @@ final class Permits: MemberComponent {
             guard !member.mode.usesLeases else { return decide() }
             askPeers(kind, use: decide)
         } else if member.isPeon, member.mode == .foreignLeader {
-            // ceph-mon grants nothing. Each rank decides for itself in a time slot of its own, which is so far from the
-            // previous slot that the leader has noticed any departure.
-            let slot = Int((now - member.quorumState.since) / reservation) % (2 * monmap.count)
-            if slot == 2 * member.rank, paxos.isLeaseValid, grant(kind, to: member.rank) { use() }
+            // ceph-mon grants nothing, so each rank decides for itself.
+            if isOwnTimeSlot(at: now), paxos.isLeaseValid, grant(kind, to: member.rank) { use() }
         } else {
             askPeers(kind, use: use)
         }
     }
 
+    /// The ranks take turns. Every second slot stays empty, so that the leader has noticed any departure before the next turn.
+    private func isOwnTimeSlot(at now: Duration) -> Bool {
+        let slotsSoFar = Int((now - member.quorumState.since) / reservation)
+        return slotsSoFar % (2 * monmap.count) == 2 * member.rank
+    }
+
     private func askPeers(_ kind: Reason, use: @escaping () -> Void) {
         let now = environment.monotonicTime
-        pending = (kind, pending.flatMap { $0.kind == kind ? $0.since : nil } ?? now, use)
+        // A permit may still arrive for an earlier request of the same kind.
+        var since = now
+        if let pending, pending.kind == kind { since = pending.since }
+        pending = (kind, since, use)
         member.broadcast(.permitRequest(kind, sent: now))
     }
 
@@ -74,7 +75,8 @@ final class Permits: MemberComponent {
 
     func handlePermit(requestSent: Duration, epoch: UInt32) {
         // The margin allows for the rounding of times in a message.
-        let (requested, now) = (requestSent + .milliseconds(1), environment.monotonicTime)
+        let requested = requestSent + .milliseconds(1)
+        let now = environment.monotonicTime
         guard let request = pending, requested >= request.since, now - requested < Self.lifetime,
             !member.isInQuorum || epoch == member.electionEpoch
         else { return }
@@ -84,14 +86,14 @@ final class Permits: MemberComponent {
 
     private func grant(_ kind: Reason, to rank: Int) -> Bool {
         let now = environment.monotonicTime
-        let staying = member.quorum.filter { now >= holders[$0] ?? .zero }
+        let staying = member.quorum.filter { now >= holders[$0, default: .zero] }
         if kind == .repair {
             // While rounds are slow, the two elections of a repair would stop writes for longer than the repair is worth.
-            guard !member.quorum.contains(rank) || !paxos.pace.isSlow(at: now) else { return false }
+            if member.quorum.contains(rank), paxos.pace.isSlow(at: now) { return false }
             // A slow disk holds up the round, so only a repair, which can wait, requires progress.
             guard paxos.isMakingProgress else { return false }
         }
-        guard !member.isLeavingQuorum, canSpare(rank, of: staying) else { return false }
+        guard !member.isLeavingQuorum, member.canSpare(rank, of: staying) else { return false }
         holders[rank] = now + reservation
         return true
     }

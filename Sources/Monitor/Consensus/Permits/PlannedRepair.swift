@@ -11,18 +11,25 @@ final class PlannedRepair: MemberComponent {
     private static let retryDelay = Duration.seconds(600)
 
     unowned let member: QuorumMember
+    private let permits: Permits
     private(set) var wanted: StoreChange?
     private var notBefore = Duration.zero
     /// Why the wanted repair cannot begin. The first text is kept, because its figures would change with each commit.
     private(set) var obstacle: String?
 
-    init(member: QuorumMember) { self.member = member }
+    init(member: QuorumMember, permits: Permits) {
+        self.member = member
+        self.permits = permits
+    }
 
     /// Whether clients must use other monitors, because this store is known to be wrong. The first monitor of a stretch
     /// site keeps serving, as ceph-mon does, because the site's other stores may be wrong too.
     var excludesClients: Bool {
         guard wanted == .diverged, member.tunables.selfRepair else { return false }
-        return !member.delegate.sites.contains { $0.intersection(member.quorum).min() == member.rank }
+        let isFirstOfSite = member.delegate.sites.contains {
+            $0.intersection(member.quorum).min() == member.rank
+        }
+        return !isFirstOfSite
     }
 
     func plan(_ change: StoreChange) {
@@ -41,7 +48,10 @@ final class PlannedRepair: MemberComponent {
         obstacle = nil
     }
 
-    func postpone() { (wanted, notBefore) = (.partlyUnreadable, environment.monotonicTime + Self.retryDelay) }
+    func postpone() {
+        wanted = .partlyUnreadable
+        notBefore = environment.monotonicTime + Self.retryDelay
+    }
 
     func tick() {
         guard wanted != nil, member.isInQuorum, environment.monotonicTime >= notBefore, member.canRepairItself
@@ -53,7 +63,7 @@ final class PlannedRepair: MemberComponent {
             return
         }
         obstacle = nil
-        member.permits.request(.repair) { [unowned self] in
+        permits.request(.repair) { [unowned self] in
             if let wanted { member.exit(for: wanted) }
         }
     }

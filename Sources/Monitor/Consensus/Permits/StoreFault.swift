@@ -13,6 +13,7 @@ package final class StoreFault: MemberComponent {
     private static let bytesPerSlice = 16 << 20
 
     unowned let member: QuorumMember
+    private let repair: PlannedRepair
     private var readError: StoreError?
     /// The activities whose failure is in the cluster log. A peer may repeat its request many times a second, and each
     /// line would be a commit.
@@ -25,7 +26,10 @@ package final class StoreFault: MemberComponent {
     private var delay = StoreFault.shortestDelay
     private var nextAttempt = Duration.zero
 
-    init(member: QuorumMember) { self.member = member }
+    init(member: QuorumMember, repair: PlannedRepair) {
+        self.member = member
+        self.repair = repair
+    }
 
     /// The error, or the one that proves corruption if there are several; nil if the store has no known fault.
     package var error: StoreError? {
@@ -46,7 +50,7 @@ package final class StoreFault: MemberComponent {
             // Any other error means that a value is missing or cannot be decoded.
             readError = error as? StoreError ?? StoreError(.corruption, "\(error)")
         }
-        if needsRepair { member.repair.plan(.partlyUnreadable) }
+        if needsRepair { repair.plan(.partlyUnreadable) }
     }
 
     /// Reads the store again without waiting, if it has had an I/O error.
@@ -58,7 +62,7 @@ package final class StoreFault: MemberComponent {
     func tick() {
         if let fault = environment.compactionFault { report(fault, failingTo: "compact its store") }
         guard let error = error ?? environment.compactionFault else { return endFault() }
-        if needsRepair { member.repair.want(.partlyUnreadable) }
+        if needsRepair { repair.want(.partlyUnreadable) }
         if !error.provesCorruption, !isAttempting, environment.monotonicTime >= nextAttempt { attempt() }
     }
 
@@ -74,7 +78,7 @@ package final class StoreFault: MemberComponent {
     private func endFault() {
         guard error == nil, !awaitsCompaction else { return }
         isReadableAgain = false
-        if failedAttempts > 0 { member.repair.cancel(.partlyUnreadable) }
+        if failedAttempts > 0 { repair.cancel(.partlyUnreadable) }
         reported = []
         failedAttempts = 0
     }
@@ -130,7 +134,7 @@ package final class StoreFault: MemberComponent {
         isReadableAgain = error?.isOutOfSpace == true
         if self.error == nil {
             failedAttempts = 0
-            member.repair.cancel(.partlyUnreadable)
+            repair.cancel(.partlyUnreadable)
         }
         guard let failure else {
             member.clusterLog(.info, "mon.\(member.name) has read all of its store again without an error")

@@ -7,7 +7,7 @@ final class Succession: MemberComponent {
     init(member: QuorumMember) { self.member = member }
 
     func begin(requestSent: Duration) {
-        guard !member.elector.disallowed.contains(member.rank) else { return }
+        guard !monmap.ranksThatMayNotLead.contains(member.rank) else { return }
         check = (requestSent, [member.rank])
         member.broadcast(.ping)
     }
@@ -16,7 +16,7 @@ final class Succession: MemberComponent {
 
     func handlePong(from rank: Int) {
         check?.reached.insert(rank)
-        guard let (sent, reached) = check, member.permits.canSpare(member.leader, of: reached) else { return }
+        guard let (sent, reached) = check, member.canSpare(member.leader, of: reached) else { return }
         check = nil
         member.send(.permit(requestSent: sent), to: member.leader)
     }

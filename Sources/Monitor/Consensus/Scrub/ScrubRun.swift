@@ -29,17 +29,23 @@ struct ScrubRun {
 
     mutating func requested(at version: UInt64) { self.version = version }
 
-    mutating func take(own part: ScrubPart, rank: Int) { (ownPart, results[rank]) = (part, part.result) }
+    mutating func take(own part: ScrubPart, rank: Int) {
+        ownPart = part
+        results[rank] = part.result
+    }
 
     /// Forgets the requests, so that the current part is requested again.
-    mutating func repeatPart() { (version, ownPart, results) = (nil, nil, [:]) }
+    mutating func repeatPart() {
+        version = nil
+        ownPart = nil
+        results = [:]
+    }
 
     /// Takes a peon's result, unless it is a late reply for an earlier version or part.
     mutating func take(_ reply: MMonScrub, from rank: Int) {
         guard reply.version == version else { return }
-        let (start, end) = (
-            StoreKey(position.first, position.second), StoreKey(reply.key.first, reply.key.second)
-        )
+        let start = StoreKey(position.first, position.second)
+        let end = StoreKey(reply.key.first, reply.key.second)
         guard reply.result.prefixKeys.isEmpty || StoreKey.precedes(start, end) else { return }
         results[rank] = reply.result
     }
@@ -66,7 +72,10 @@ struct ScrubRun {
             return .unconfirmed
         }
         tally.add(comparable)
-        (position, lastProgress, isSuspect, extraKeys) = (part.end, now, false, 0)
+        position = part.end
+        lastProgress = now
+        isSuspect = false
+        extraKeys = 0
         return .compared(comparable, isLast: part.isLast)
     }
 }

@@ -10,13 +10,13 @@ import MonitorStore
 /// again. A scrub that cannot finish is reported in the cluster log and in health.
 ///
 /// The leader tells an outlier to repair itself by sending it a `result`, which Ceph's peons ignore.
-package final class StoreScrub {
+package final class StoreScrub: MemberComponent {
     /// How soon a new leader repeats a scrub that was interrupted or found a mismatch.
     private static let repeatDelay = Duration.seconds(10)
     /// Lets the cluster log commit its lines before an outlier, which may be the leader, leaves the quorum.
     private static let verdictDelay = Duration.seconds(2)
 
-    private unowned let member: QuorumMember
+    unowned let member: QuorumMember
     private var run: ScrubRun?
     /// On a peon: the leader's request, until its version is applied here.
     private var heldRequest: MMonScrub?
@@ -29,22 +29,25 @@ package final class StoreScrub {
     init(member: QuorumMember) { self.member = member }
 
     package var isRunning: Bool { run != nil }
-    package var record: ScrubRecord { ScrubRecord(in: member.environment.store) }
+    package var record: ScrubRecord { ScrubRecord(in: environment.store) }
 
     // MARK: Starting and stopping
 
     /// Plans a new leader's first scrub. The interval counts from the last scrub, so elections do not postpone it.
     func schedule() {
-        let (record, interval) = (record, member.tunables.scrubInterval)
+        let record = record
+        let interval = member.tunables.scrubInterval
         if record.isUnfinished || !record.mismatches.isEmpty { return schedule(after: Self.repeatDelay) }
         guard interval > .zero else { return }
-        schedule(after: max(interval - (age(of: record) ?? .zero), min(interval, Self.repeatDelay)))
+        let remaining = interval - (age(of: record) ?? .zero)
+        let shortestDelay = min(interval, Self.repeatDelay)
+        schedule(after: max(remaining, shortestDelay))
     }
 
     /// The time since a scrub last finished; nil if none has.
     package func age(of record: ScrubRecord) -> Duration? {
         guard !record.finished.isZero else { return nil }
-        return .seconds(max(Int64(member.environment.now.seconds) - Int64(record.finished.seconds), 0))
+        return .seconds(max(Int64(environment.now.seconds) - Int64(record.finished.seconds), 0))
     }
 
     private func schedule(after delay: Duration) {
@@ -65,17 +68,18 @@ package final class StoreScrub {
         var record = record
         record.isUnfinished = true
         commit(record)
-        run = ScrubRun(majority: member.monmap.majority, at: member.environment.monotonicTime)
+        run = ScrubRun(majority: monmap.majority, at: environment.monotonicTime)
         beginPart()
     }
 
     /// Called when the monitor leaves the quorum. The next leader finds the unfinished scrub in the record.
     func stop() {
         if isRunning {
-            member.environment.log(0, .mon, "scrub interrupted; the next leader starts it again")
+            environment.log(0, .mon, "scrub interrupted; the next leader starts it again")
         }
         for timer in [partTimer, nextScrub, verdictTimer] { timer.cancel() }
-        (run, heldRequest) = (nil, nil)
+        run = nil
+        heldRequest = nil
     }
 
     private func end() {
@@ -85,24 +89,27 @@ package final class StoreScrub {
     }
 
     private func commit(_ record: ScrubRecord) {
-        member.paxos.queue(record.transaction) { _ in }
-        member.paxos.triggerPropose()
+        paxos.queue(record.transaction) { _ in }
+        paxos.triggerPropose()
     }
 
     // MARK: Reading at one version
 
+    /// Whether a peon has applied the version of its held request, or the leader has a part to request.
+    private var isPartDue: Bool {
+        if let heldRequest { return heldRequest.version <= paxos.lastCommitted }
+        return run?.needsRequest == true
+    }
+
     /// Continues a part that waited for a commit.
     func versionCommitted() {
-        guard heldRequest.map({ $0.version <= member.paxos.lastCommitted }) ?? (run?.needsRequest == true)
-        else {
-            return
-        }
+        guard isPartDue else { return }
         // Services write some keys outside Paxos after a commit, and an empty write completes after those. As a
         // write of Paxos, it also keeps a peon from applying the next commit first.
-        member.paxos.writer.write(StoreTransaction(), sync: false) { [self] in
+        paxos.writer.write(StoreTransaction(), sync: false) { [self] in
             do {
                 try member.isLeader ? requestPart() : answerHeldRequest()
-                member.paxos.handleHeldMessages()
+                paxos.handleHeldMessages()
             } catch {
                 giveUp(after: error)
             }
@@ -111,11 +118,13 @@ package final class StoreScrub {
 
     /// Reads the requested part on another thread, from the store as it is now. `done` does not run after an election.
     private func read(_ request: MMonScrub, done: @escaping (ScrubPart) -> Void) throws {
-        let prefixes = Set(member.sync.targets).subtracting(ScrubPart.unscrubbed).subtracting(
-            member.delegate.prefixesUnknownToPeers)
-        let (cursor, epoch) = (try member.environment.storeForCopies.makeCursor(), member.electionEpoch)
+        let prefixes = Set(StoreSync.targets(of: member))
+            .subtracting(ScrubPart.unscrubbed)
+            .subtracting(member.delegate.prefixesUnknownToPeers)
+        let cursor = try environment.storeForCopies.makeCursor()
+        let epoch = member.electionEpoch
         isReading = true
-        member.environment.read(from: cursor) {
+        environment.read(from: cursor) {
             try ScrubPart(after: request.key, count: request.keyCount, prefixes: prefixes, from: $0)
         } completion: { [self, member] result in
             isReading = false
@@ -150,9 +159,9 @@ package final class StoreScrub {
     }
 
     private func answerHeldRequest() throws {
-        guard let request = heldRequest, request.version <= member.paxos.lastCommitted else { return }
+        guard let request = heldRequest, request.version <= paxos.lastCommitted else { return }
         heldRequest = nil
-        guard request.version == member.paxos.lastCommitted, !isReading else { return }
+        guard request.version == paxos.lastCommitted, !isReading else { return }
         try read(request) { [member] part in
             member.send(
                 MMonScrub(
@@ -173,7 +182,7 @@ package final class StoreScrub {
     private func partTimedOut() {
         guard let run else { return }
         guard !isReading else { return beginPart() }
-        guard member.environment.monotonicTime - run.lastProgress >= member.tunables.scrubTimeout else {
+        guard environment.monotonicTime - run.lastProgress >= member.tunables.scrubTimeout else {
             self.run?.repeatPart()
             return beginPart()
         }
@@ -187,9 +196,9 @@ package final class StoreScrub {
     private func requestPart() throws {
         // During a commit's write, the store may be one version ahead of the peons.
         let isAlone = member.quorum.count == 1
-        guard let run, run.needsRequest, !isReading, isAlone || !member.paxos.isWriting else { return }
+        guard let run, run.needsRequest, !isReading, isAlone || !paxos.isWriting else { return }
         let request = MMonScrub(
-            op: .scrub, version: member.paxos.lastCommitted,
+            op: .scrub, version: paxos.lastCommitted,
             keyCount: Int32(clamping: member.tunables.scrubMaxKeys &+ run.extraKeys), key: run.position)
         self.run?.requested(at: request.version)
         for peer in member.quorumPeers { member.send(request, toRank: peer) }
@@ -200,7 +209,7 @@ package final class StoreScrub {
     }
 
     private func compare() {
-        switch run?.step(in: member.quorum, at: member.environment.monotonicTime) {
+        switch run?.step(in: member.quorum, at: environment.monotonicTime) {
         case .waiting, nil: break
         case .unconfirmed: beginPart()
         case .compared(let results, let isLast):
@@ -223,11 +232,12 @@ package final class StoreScrub {
 
     private func finish() {
         guard let tally = run?.tally else { return }
-        member.environment.log(10, .mon, "scrub_finish")
+        environment.log(10, .mon, "scrub_finish")
         end()
         var record = record
-        (record.finished, record.isUnfinished) = (member.environment.now, false)
-        record.mismatches = tally.outliers.sorted().compactMap { member.monmap.name(ofRank: $0) }
+        record.finished = environment.now
+        record.isUnfinished = false
+        record.mismatches = tally.outliers.sorted().compactMap { monmap.name(ofRank: $0) }
         commit(record)
         let outliers = tally.repairable(in: member.quorum)
         // A mismatch proves nothing while the members may scrub different prefixes.
@@ -235,7 +245,7 @@ package final class StoreScrub {
         else { return }
         verdictTimer.start(after: Self.verdictDelay) { [self] in
             for peer in outliers.sorted() where peer != member.rank {
-                member.send(MMonScrub(op: .result, version: member.paxos.lastCommitted), toRank: peer)
+                member.send(MMonScrub(op: .result, version: paxos.lastCommitted), toRank: peer)
             }
             if outliers.contains(member.rank) { member.repair.plan(.diverged) }
         }

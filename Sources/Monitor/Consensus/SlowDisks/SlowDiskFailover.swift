@@ -9,6 +9,7 @@ final class SlowDiskFailover: MemberComponent {
     private static let interval = Duration.milliseconds(250)
 
     unowned let member: QuorumMember
+    private let permits: Permits
     private lazy var timer = OneShotTimer(member)
     private(set) var episode: SlowEpisode?
     private var backoff = PeerBackoff()
@@ -18,7 +19,10 @@ final class SlowDiskFailover: MemberComponent {
     private var uncovered: Duration?
     private var isTesting = false
 
-    init(member: QuorumMember) { self.member = member }
+    init(member: QuorumMember, permits: Permits) {
+        self.member = member
+        self.permits = permits
+    }
 
     /// Whether this monitor has left the quorum because of its disk, and takes no part in elections.
     var isAway: Bool { uncovered != nil }
@@ -26,7 +30,8 @@ final class SlowDiskFailover: MemberComponent {
     func start() {
         timer.start(after: Self.interval) { [self] in
             start()
-            let (disk, now) = (environment.diskActivity, environment.monotonicTime)
+            let disk = environment.diskActivity
+            let now = environment.monotonicTime
             if isAway { stayAwayOrReturn(disk, at: now) } else { watch(disk, at: now) }
             replies = [:]
             // The others go on without this monitor, and so must its clients.
@@ -68,7 +73,7 @@ final class SlowDiskFailover: MemberComponent {
         if let probe = environment.probeDisk(), !probe.wasRecentlySlow || !isOutpaced(probe.latestSync) {
             return
         }
-        member.permits.request(.slowDisk) { [unowned self] in if !isAway { leave() } }
+        permits.request(.slowDisk) { [unowned self] in if !isAway { leave() } }
     }
 
     private func peers(fasterThan time: Duration) -> Set<Int> {
@@ -79,7 +84,7 @@ final class SlowDiskFailover: MemberComponent {
     /// successor would cost an election and gain nothing.
     private func isOutpaced(_ time: Duration) -> Bool {
         let faster = peers(fasterThan: time)
-        return member.permits.canSpare(member.rank, of: faster)
+        return member.canSpare(member.rank, of: faster)
             && (!member.isLeader || faster.isSuperset(of: member.quorumPeers))
     }
 
@@ -143,7 +148,7 @@ extension QuorumMember {
     /// Whether the other members would continue without this monitor if its disk failed. Heartbeats rule out a ceph-mon.
     package var isDispensable: Bool {
         tunables.slowDiskFailover && isInQuorum && mode == .heartbeats && quorum.count > monmap.majority
-            && (!monmap.stretchModeEnabled || permits.canSpare(rank, of: quorum))
+            && (!monmap.stretchModeEnabled || canSpare(rank, of: quorum))
     }
 
     /// Whether a write of Paxos takes long. The monitor is then as silent as if the write blocked its thread.

@@ -4,10 +4,14 @@ final class SlowPeers: MemberComponent {
     private static let reportLifetime = Duration.seconds(2)
 
     unowned let member: QuorumMember
+    private let peers: PeerWatch
     /// When each peer last reported that it is away, by name, because ranks can change.
     private var reports: [String: Duration] = [:]
 
-    init(member: QuorumMember) { self.member = member }
+    init(member: QuorumMember, peers: PeerWatch) {
+        self.member = member
+        self.peers = peers
+    }
 
     /// The ranks that have left because of their disks.
     var away: Set<Int> {
@@ -18,9 +22,9 @@ final class SlowPeers: MemberComponent {
     func noteAbsence(of rank: Int) {
         guard member.mode == .heartbeats, let name = monmap.name(ofRank: rank) else { return }
         reports[name] = environment.monotonicTime
-        member.peers.noteDeparture(of: rank)
+        peers.noteDeparture(of: rank)
         // If another member stalls or goes silent, the peer is needed.
-        guard member.isLeader, paxos.isMakingProgress, member.permits.canSpare(rank, of: member.quorum) else {
+        guard member.isLeader, paxos.isMakingProgress, member.canSpare(rank, of: member.quorum) else {
             return
         }
         member.send(.covered(syncTime: environment.diskActivity.latestSync), to: rank)

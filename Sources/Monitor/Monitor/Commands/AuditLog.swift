@@ -67,7 +67,8 @@ extension Request {
 extension String {
     /// The text, truncated if long, because a log line is rewritten with every summary.
     fileprivate var shortened: String {
-        let (length, limit) = (cephByteCount, 4096)
+        let length = cephByteCount
+        let limit = 4096
         return length > limit ? "\(bytePrefix(limit))… (\(length) bytes in all)" : self
     }
 }

@@ -26,7 +26,9 @@ struct CommandDispatcher: MonitorComponent {
     /// The size limit for a command's JSON. Managers send their modules' config-key values inside the
     /// command, so the limit grows with `mon_config_key_max_entry_size`.
     private var maximumCommandSize: Int {
-        max(CommandArguments.longest, 6 * min(max(monitor.tunables.longestConfigKey, 0), 16 << 20) + 4096)
+        let longestValue = min(max(monitor.tunables.longestConfigKey, 0), 16 << 20)
+        // JSON escapes a byte with up to six, and the rest of the command needs some space too.
+        return max(CommandArguments.longest, 6 * longestValue + 4096)
     }
 
     func execute(
@@ -105,8 +107,8 @@ struct CommandDispatcher: MonitorComponent {
     /// Whether a command is rejected as obsolete. Deprecated commands are too if
     /// `mon_debug_deprecated_as_obsolete` is set.
     func isObsolete(_ command: Command<Monitor>) -> Bool {
-        command.flags.contains(.obsolete)
-            || command.flags.contains(.deprecated) && monitor.options.bool(.mon_debug_deprecated_as_obsolete)
+        if command.flags.contains(.obsolete) { return true }
+        return command.flags.contains(.deprecated) && monitor.options.bool(.mon_debug_deprecated_as_obsolete)
     }
 
     /// The error for an unknown prefix. In Ceph an incomplete prefix reaches the service that its first word

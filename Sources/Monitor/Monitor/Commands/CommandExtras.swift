@@ -45,9 +45,9 @@ struct CommandExtras: Equatable, Sendable {
         if hasNewerDaemons,
             let index = table.firstIndex(where: { $0.signature.hasPrefix("osd require-osd-release ") })
         {
-            table[index].signature = table[index].signature.split(separator: " ")
-                .map { $0.hasPrefix("name=release,") ? "name=release,type=CephString" : $0 }.joined(
-                    separator: " ")
+            let words = table[index].signature.split(separator: " ")
+            let relaxed = words.map { $0.hasPrefix("name=release,") ? "name=release,type=CephString" : $0 }
+            table[index].signature = relaxed.joined(separator: " ")
         }
         return table
     }

@@ -66,7 +66,7 @@ struct DaemonCommands: MonitorComponent {
         }
         // Ceph omits the MDS list until some MDS has reported its metadata.
         let hasMDS = try monitor.services.fileSystems.hasStoredMetadata
-        if type == "all" && hasMDS || type == "mds" {
+        if type == "mds" || (type == "all" && hasMDS) {
             kinds.append(("mds", try services.fileSystems.census()))
         }
         if type == "all" || type == "mgr" { kinds.append(("mgr", try services.managers.census())) }

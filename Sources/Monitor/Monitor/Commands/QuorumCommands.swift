@@ -50,10 +50,10 @@ struct QuorumCommands: MonitorComponent {
             return CommandReply(
                 status: "invalid mon(s) specified: [\(unknown.joined(separator: ","))]", text: "")
         }
-        let left = CephSet(monitor.quorumNames.filter { !names.contains($0) }).joined(separator: ",")
+        let remaining = monitor.quorumNames.filter { !names.contains($0) }
+        let left = CephSet(remaining).joined(separator: ",")
         let list = "[" + names.joined(separator: ",") + "]"
-        guard monitor.quorumNames.filter({ !names.contains($0) }).count >= Self.majority(of: monmap.count)
-        else {
+        guard remaining.count >= Self.majority(of: monmap.count) else {
             throw CommandError(
                 .busy, "not enough monitors would be available (\(left)) after stopping mons \(list)")
         }

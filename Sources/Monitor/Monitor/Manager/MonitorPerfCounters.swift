@@ -17,8 +17,10 @@ struct MonitorPerfCounters: MonitorComponent {
             PerfCounter(
                 "cluster", name, description, .gauge(UInt64(clamping: value)), priority: 0, unit: unit)
         }
-        let (digest, map) = (monitor.digest, monitor.osdMap)
-        let (space, objects) = (digest.osdSum.statfs, digest.pgSum.stats.sum)
+        let digest = monitor.digest
+        let map = monitor.osdMap
+        let space = digest.osdSum.statfs
+        let objects = digest.pgSum.stats.sum
         let states = digest.numPGByState.map { (state: PGState(rawValue: $0.key), count: Int($0.value)) }
         func count(_ state: PGState) -> Int {
             states.reduce(0) { $0 + ($1.state.isSuperset(of: state) ? $1.count : 0) }

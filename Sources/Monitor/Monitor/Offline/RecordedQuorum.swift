@@ -18,9 +18,9 @@ struct RecordedQuorum {
         if map.count > 1, let election = try Self.lastElection(in: store),
             !ranks(election.members).contains(-1)
         {
-            (members, leader, isCertain) = (
-                ranks(election.members), map.rank(of: election.leader) ?? -1, true
-            )
+            members = ranks(election.members)
+            leader = map.rank(of: election.leader) ?? -1
+            isCertain = true
             return
         }
         let listed = health.checks["MON_DOWN"]?.summary.split(separator: " ").last.map(ranks)

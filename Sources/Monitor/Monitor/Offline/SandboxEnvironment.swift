@@ -16,7 +16,10 @@ final class SandboxEnvironment: Environment {
     private var timerCount: UInt64 = 0
     private var writes: [(transaction: StoreTransaction, completion: (StoreError?) -> Void)] = []
 
-    init(store: any KeyValueReader, now: UTime) { (overlay, self.now) = (OverlayStore(over: store), now) }
+    init(store: any KeyValueReader, now: UTime) {
+        overlay = OverlayStore(over: store)
+        self.now = now
+    }
 
     /// Completes the writes, and fires the timers that are due within `span`. The wall clock stands still.
     func run(for span: Duration) throws {

@@ -18,10 +18,14 @@ package struct SandboxState: Sendable {
     package let health: HealthCheckMap
 
     init(of monitor: Monitor) {
-        (monMap, osdMap, fsMap, mgrMap) = (monitor.monmap, monitor.osdMap, monitor.fsMap, monitor.mgrMap)
+        monMap = monitor.monmap
+        osdMap = monitor.osdMap
+        fsMap = monitor.fsMap
+        mgrMap = monitor.mgrMap
         gateways = monitor.services.gateways.map
         keys = monitor.services.auth.state.keys.secrets
-        (digest, options) = (monitor.digest, monitor.options)
+        digest = monitor.digest
+        options = monitor.options
         var checks = monitor.services.osdMaps.healthChecks()
         checks.merge(fsMap.healthChecks(at: monitor.release))
         checks.merge(monMap.healthChecks)

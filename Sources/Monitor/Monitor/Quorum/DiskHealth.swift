@@ -16,7 +16,8 @@ struct DiskHealth: MonitorComponent {
         checkLocation(&next)
         let stats = environment.dataStatistics()
         checkFreeSpace(stats, &next)
-        let (size, limit) = (stats.storeStats.bytesTotal, monitor.options.int(.mon_data_size_warn) as UInt64)
+        let size = stats.storeStats.bytesTotal
+        let limit = monitor.options.int(.mon_data_size_warn) as UInt64
         guard size >= limit else { return }
         let detail =
             "mon.\(monitor.name) is \(CephUnits.bytes(size)) >= mon_data_size_warn (\(CephUnits.bytes(limit)))"
@@ -30,10 +31,10 @@ struct DiskHealth: MonitorComponent {
         guard stats.bytesTotal > 0 else { return }
         let percent = Int(stats.availablePercent)
         // More space would not let a corrupt store be compacted.
-        let shortage =
-            monitor.member.storeFault.error?.provesCorruption == true ? nil : environment.compactionShortage
-        let isGrowing =
-            monitor.member.storeFault.awaitsCompaction || shortage ?? .zero >= Self.lastingShortage
+        let fault = monitor.member.storeFault
+        let isCorrupt = fault.error?.provesCorruption == true
+        let shortage = isCorrupt ? nil : environment.compactionShortage
+        let isGrowing = fault.awaitsCompaction || (shortage ?? .zero) >= Self.lastingShortage
         let isShort = shortage != nil || isGrowing
         let detail =
             "mon.\(monitor.name) has \(percent)% avail (\(Self.rounded(stats.bytesAvailable)) free, store of "
@@ -62,18 +63,13 @@ struct DiskHealth: MonitorComponent {
 
     /// Names the prefix with the most bytes in tables, and the reason why it is not trimmed.
     private var causeOfGrowth: String? {
-        let sizes =
-            (monitor.services.all.map(\.name) + [
-                StorePrefix.paxos, StorePrefix.configKeys, StorePrefix.snapshots,
-            ])
-            .map {
-                prefix in
-                let range = StoreKey.range(of: prefix)
-                return (
-                    prefix, (try? environment.store.approximateSize(from: range.from, to: range.to)) ?? 0
-                )
-            }
-        guard let (prefix, size) = sizes.max(by: { $0.1 < $1.1 }), size > 0 else { return nil }
+        let otherPrefixes = [StorePrefix.paxos, StorePrefix.configKeys, StorePrefix.snapshots]
+        let sizes = (monitor.services.all.map(\.name) + otherPrefixes).map { prefix in
+            let range = StoreKey.range(of: prefix)
+            let size = try? environment.store.approximateSize(from: range.from, to: range.to)
+            return (prefix: prefix, size: size ?? 0)
+        }
+        guard let (prefix, size) = sizes.max(by: { $0.size < $1.size }), size > 0 else { return nil }
         let share = "\(prefix) holds \(Self.rounded(size))"
         if prefix == StorePrefix.osdMap, let obstacle = monitor.services.osdMaps.trimObstacle {
             return "\(share), and cannot be trimmed: \(obstacle)"

@@ -31,7 +31,6 @@ struct MonitorHealth: MonitorObservations, MonitorComponent {
     func fault(of name: String) -> QuorumFault? { monitor.fault(of: name) }
     func rank(of session: Session) -> Int? { monitor.rank(of: session) }
     func dumpStatus(to formatter: inout CephFormatter) { monitor.dumpStatus(to: &formatter) }
-    func hasFault(_ fault: InjectedFault) -> Bool { member.hasFault(fault) }
 
     func separatedPairs(without down: Set<Int32>) -> [(Int32, Int32)] {
         member.elector.tracker.separatedPairs(without: down)
@@ -85,7 +84,8 @@ struct MonitorHealth: MonitorObservations, MonitorComponent {
     }
 
     private func checkScrub(_ next: inout HealthCheckMap) {
-        let (record, interval) = (member.scrub.record, monitor.tunables.scrubInterval)
+        let record = member.scrub.record
+        let interval = monitor.tunables.scrubInterval
         let age = member.scrub.age(of: record)
         let last =
             age == nil ? "no scrub has finished yet" : "the last complete scrub was at \(record.finished)"
@@ -95,10 +95,10 @@ struct MonitorHealth: MonitorObservations, MonitorComponent {
                 count: Int64(record.mismatches.count),
                 detail: record.mismatches.map { "the store of mon.\($0) differed at \(record.finished)" })
         }
+        let isOverdue = interval > .zero && (age ?? .zero) > interval * 2
+        guard record.isUnfinished || isOverdue, !member.scrub.isRunning else { return }
         // A new leader gets a minute to repeat an interrupted scrub or to start an overdue one.
-        guard !member.scrub.isRunning, environment.monotonicTime - monitor.quorumSince > .seconds(60),
-            record.isUnfinished || interval > .zero && (age ?? .zero) > interval * 2
-        else { return }
+        guard environment.monotonicTime - monitor.quorumSince > .seconds(60) else { return }
         next.add(
             "MON_NOT_SCRUBBED", .warning,
             record.isUnfinished

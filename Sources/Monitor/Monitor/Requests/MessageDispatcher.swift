@@ -44,7 +44,8 @@ struct MessageDispatcher: MonitorComponent {
             monitor.services.osdMaps.sites.endFromOtherSite(request.session)
             return monitor.endWithoutReply(request)
         }
-        if mustReconnect(request) || isSentAway(request) { return }
+        if mustReconnect(request) { return forceReconnect(of: request.session) }
+        if mustSendAway(request) { return monitor.end(request.session) }
         // Every failed cast takes time, so commands and the messages that they cause are tested first.
         let body = request.message.body
         if let message = body.as(MMonCommand.self) {
@@ -70,35 +71,36 @@ struct MessageDispatcher: MonitorComponent {
         }
     }
 
-    /// Forces an immediate reconnect of a client that may omit its old ticket when reconnecting, so that the
-    /// problem shows early (`Monitor::dispatch_op`).
+    /// Whether the client may omit its old ticket when reconnecting. It must then reconnect at once, so that the problem
+    /// shows early (`Monitor::dispatch_op`).
     private func mustReconnect(_ request: Request) -> Bool {
-        let session = request.session
-        guard let status = session.authentication.globalIDStatus, status == .newNotExposed,
+        guard let status = request.session.authentication.globalIDStatus, status == .newNotExposed,
             status.mustReconnect(under: monitor.services.auth.policy)
         else { return false }
-        switch request.message.body {
-        case is MMonGetMap, is MAuth, is MPing, is MCommand: return false
-        default: break
-        }
+        return !isAlwaysServed(request)
+    }
+
+    private func forceReconnect(of session: Session) {
         environment.log(
             5, .mon, "\(session.authName) may omit its old ticket when it reconnects; forcing it to reconnect"
         )
         monitor.end(session)
-        return true
     }
 
-    /// Closes a client's session while this monitor has a slow disk or a wrong store. `ceph tell` still works.
-    private func isSentAway(_ request: Request) -> Bool {
+    /// Whether a client must use another monitor, because this one has a slow disk or a wrong store.
+    private func mustSendAway(_ request: Request) -> Bool {
         guard monitor.sessionTable.isSendingClientsAway, request.session.name.type != .mon, !request.isLocal,
             request.session.proxy == nil
         else { return false }
+        return !isAlwaysServed(request)
+    }
+
+    /// Whether the message is one that a client needs to connect, or to run `ceph tell`.
+    private func isAlwaysServed(_ request: Request) -> Bool {
         switch request.message.body {
-        case is MMonGetMap, is MAuth, is MPing, is MCommand: return false
-        default: break
+        case is MMonGetMap, is MAuth, is MPing, is MCommand: true
+        default: false
         }
-        monitor.end(request.session)
-        return true
     }
 
     private func pass(_ request: Request, to service: any PaxosService) {
@@ -112,7 +114,8 @@ struct MessageDispatcher: MonitorComponent {
 
     /// Whether the sender may send this message. Each message type declares its own rule (`CephMessage.access`).
     private func isAdmitted(_ request: Request) -> Bool {
-        let (kind, session) = (type(of: request.message.body), request.session)
+        let kind = type(of: request.message.body)
+        let session = request.session
         if maySend(kind, session) { return true }
         environment.log(
             1, .mon,
@@ -125,8 +128,9 @@ struct MessageDispatcher: MonitorComponent {
     func maySend(_ kind: any CephMessage.Type, _ session: Session) -> Bool {
         let access = kind.access
         if access.allowsUnauthenticated { return true }
-        return session.isAuthenticated && access.admits(session.name.type)
-            && (access.service.isEmpty || session.isCapable(access.service, access.permissions))
-            && (!access.isForMembers || monitor.rank(of: session) != nil)
+        guard session.isAuthenticated, access.admits(session.name.type) else { return false }
+        let hasCapability = access.service.isEmpty || session.isCapable(access.service, access.permissions)
+        guard hasCapability else { return false }
+        return !access.isForMembers || monitor.rank(of: session) != nil
     }
 }

@@ -48,14 +48,17 @@ final class RequestForwarder: MonitorComponent {
         hasResent = false
         releaseReplies(upTo: .max)
         let committed = routed.filter { $0.value.request.committedMark != nil }.sorted { $0.key < $1.key }
-        for (tid, entry) in committed where answerIfApplied(entry.request) { routed[tid] = nil }
+        for (tid, entry) in committed {
+            let isFinished = answerIfApplied(entry.request)
+            if isFinished { routed[tid] = nil }
+        }
     }
 
     func fullSyncStarted() { lastUnknownMark = lastRequestNumber }
 
     // MARK: The peon's side
 
-    /// Decides whether a write goes to the leader without waiting until this monitor is up to date.
+    /// Decides whether a write goes to the leader without waiting until this monitor is up to date, and records it if not.
     ///
     /// A request that was forwarded before must wait, because it may have been executed. So must its client's later writes.
     func admitsAtOnce(write request: Request) -> Bool {
@@ -110,10 +113,9 @@ final class RequestForwarder: MonitorComponent {
         if lastRequestNumber == 0 {
             // Start at a random number, so that marks from before a restart do not match new requests.
             let random = environment.randomBytes(4).reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
-            lastRequestNumber =
-                random << 24
-                | (monitor.member.program.isCephMon
-                    ? 0 : RequestMark.readByPeonBit | RequestMark.sendsMapsBit)
+            let abilities =
+                monitor.member.program.isCephMon ? 0 : RequestMark.readByPeonBit | RequestMark.sendsMapsBit
+            lastRequestNumber = (random << 24) | abilities
         }
         lastRequestNumber &+= 1
         monitor.operations.number(request, lastRequestNumber)
@@ -199,9 +201,8 @@ final class RequestForwarder: MonitorComponent {
             return environment.log(1, .mon, "\(forwardedMessage) must not be forwarded, ignored")
         }
         let peer = monitor.rank(of: request.session).flatMap { monmap.name(ofRank: $0) } ?? ""
-        var isDuplicate = !forwardsSeen.insert(message.tid, from: peer)
-        if monitor.member.hasFault(.applyForwardedTwice) { isDuplicate = false }
-        guard !isDuplicate else { return }
+        let isNew = forwardsSeen.insert(message.tid, from: peer)
+        guard isNew else { return }
         environment.log(
             10, .mon,
             "from mon.\(peer): forward(\(forwardedMessage.logged) caps \(message.clientCaps) tid \(message.tid)"
@@ -281,7 +282,6 @@ final class RequestForwarder: MonitorComponent {
     /// Finishes a request whose change was committed although its leader never replied.
     /// - Returns: whether the request is finished and must not be executed again.
     func answerIfApplied(_ request: Request) -> Bool {
-        if monitor.member.hasFault(.applyForwardedTwice) { return false }
         guard request.runsOnlyOnce, let number = request.number else { return false }
         guard let mark = request.committedMark else {
             guard number <= lastUnknownMark else { return false }

@@ -22,8 +22,8 @@ final class RequestGate: MonitorComponent {
     /// Whether a peon sent a forwarded request, or its own log lines, in an earlier election epoch. It resends both itself.
     func isStale(_ request: Request) -> Bool {
         guard request.epoch != monitor.electionEpoch else { return false }
-        return request.session.proxy != nil
-            || request.session.monitorPeer != nil && request.message.body is MLog
+        if request.session.proxy != nil { return true }
+        return request.session.monitorPeer != nil && request.message.body is MLog
     }
 
     func wakeQuorumWaiters(_ reason: WakeReason) {
@@ -160,7 +160,8 @@ final class RequestGate: MonitorComponent {
     }
 
     private func retry(_ request: Request, _ time: Retry, _ service: (any PaxosService)?) {
-        let again: Waiters.Action = { [self] reason in if reason != .cancelled { monitor.redispatch(request) }
+        let again: Waiters.Action = { [self] reason in
+            if reason != .cancelled { monitor.redispatch(request) }
         }
         func named(_ name: String) -> (any PaxosService)? {
             service?.name == name ? service : monitor.services.all.first { $0.name == name }
@@ -180,8 +181,8 @@ final class RequestGate: MonitorComponent {
 extension Request {
     /// Whether the sender takes the reply for the newest state. The reports of OSDs and monitors name the version that they need.
     fileprivate var needsCurrentState: Bool {
-        command != nil || session.name.type != .osd && session.name.type != .mon
-            || message.body.messageType == MMonGetVersion.type
+        if command != nil || message.body.messageType == MMonGetVersion.type { return true }
+        return session.name.type != .osd && session.name.type != .mon
     }
 
     fileprivate var isBeacon: Bool {

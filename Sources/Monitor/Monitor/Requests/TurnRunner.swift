@@ -60,7 +60,8 @@ final class TurnRunner: MonitorComponent {
         durations.note(from: profile.began, to: now)
         if now - profile.began > .milliseconds(50) {
             profile.begin(.event, at: now)
-            let (total, longest) = ((now - profile.began).inMilliseconds, profile.longest)
+            let total = (now - profile.began).inMilliseconds
+            let longest = profile.longest
             environment.log(
                 total > 200 ? 1 : 2, .mon,
                 "long turn: \(total) ms, including \(longest.time.inMilliseconds) ms for \(longest.part)")

@@ -56,9 +56,11 @@ struct MonitorMetadataStore: MonitorComponent {
         var changed: [Int: DaemonMetadata] = [:]
         for (rank, metadata) in known.monitors where metadata[MonitorProgram.metadataKey] != nil {
             let old = ProgramVersion(pretty: metadata["ceph_version"] ?? "")
-            guard old != wanted, !(keepsNewer && wanted.isOlder(than: old)) else { continue }
+            if old == wanted { continue }
+            if keepsNewer, wanted.isOlder(than: old) { continue }
             var values = metadata.values
-            (values["ceph_version"], values["ceph_version_short"]) = (wanted.pretty, wanted.short)
+            values["ceph_version"] = wanted.pretty
+            values["ceph_version_short"] = wanted.short
             values["ceph_release"] = wanted.release.name
             changed[Int(rank)] = DaemonMetadata(values)
         }

@@ -45,7 +45,8 @@ final class ReleaseHolds: MonitorComponent {
     }
 
     private func ownReason(_ members: [DaemonMetadata]) -> String? {
-        let (installed, path) = (monitor.installedVersion, monitor.installedPath)
+        let installed = monitor.installedVersion
+        let path = monitor.installedPath
         if let installed, installed.release == .unknown {
             return
                 "'\(path) --version' names no known release; repair that program, and restart mon.\(monitor.name)"

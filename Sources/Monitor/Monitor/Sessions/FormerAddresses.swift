@@ -19,7 +19,8 @@ package struct FormerAddresses: Sendable {
 
     mutating func add(_ addresses: EntityAddressVector, at time: UTime) {
         if !all.contains(addresses) { all.append(addresses) }
-        (lastUse, isSaved) = (time, false)
+        lastUse = time
+        isSaved = false
     }
 
     /// Removes addresses to which the monitor has moved back.
@@ -31,7 +32,8 @@ package struct FormerAddresses: Sendable {
     }
 
     mutating func arrived(_ client: String, at time: UTime) {
-        (lastUse, isSaved) = (time, false)
+        lastUse = time
+        isSaved = false
         guard visitors[client] != nil || visitors.count < Self.clientLimit else { return }
         visitors[client] = time
     }

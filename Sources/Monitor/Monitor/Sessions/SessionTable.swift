@@ -9,7 +9,10 @@ final class SessionTable: MonitorComponent {
     unowned let monitor: Monitor
     /// One per connection, which the descriptor limit bounds. Silent peers are closed after `mon_session_timeout`.
     private(set) var sessions: [ConnectionID: Session] = [:] {
-        didSet { (sorted, countedFeatures) = (nil, nil) }
+        didSet {
+            sorted = nil
+            countedFeatures = nil
+        }
     }
     private var sorted: [Session]?
     /// In a quorum with leases, a peon reports its ``featureMap`` after every commit.
@@ -97,7 +100,8 @@ final class SessionTable: MonitorComponent {
     /// Records when the monitor leaves a quorum. Called after each change of the monitor's state.
     func quorumChanged(wasInQuorum: Bool) {
         if monitor.isInQuorum {
-            (leftQuorum, hasSteppedAside) = (nil, false)
+            leftQuorum = nil
+            hasSteppedAside = false
         } else if wasInQuorum {
             leftQuorum = environment.monotonicTime
         }
@@ -108,8 +112,9 @@ final class SessionTable: MonitorComponent {
 
     /// Whether this monitor has been out of the quorum for so long that clients are better served elsewhere.
     var isOutForTooLong: Bool {
-        isSendingClientsAway
-            || leftQuorum.map { environment.monotonicTime >= $0 + outOfQuorumTimeout } ?? false
+        if isSendingClientsAway { return true }
+        guard let leftQuorum else { return false }
+        return environment.monotonicTime >= leftQuorum + outOfQuorumTimeout
     }
 
     /// Closes all client sessions now, because this monitor will be out of the quorum for some time.
@@ -166,9 +171,10 @@ final class SessionTable: MonitorComponent {
         guard let key = session.provenKey, let keys = monitor.services.auth.keyServer else {
             return
         }
-        guard let auth = keys.auth(of: session.authName),
-            auth.key.secret == key.secret || !key.isEmpty && auth.pendingKey.secret == key.secret
-        else { return revoke(session) }
+        guard let auth = keys.auth(of: session.authName) else { return revoke(session) }
+        let isCurrentKey = auth.key.secret == key.secret
+        let isPendingKey = !key.isEmpty && auth.pendingKey.secret == key.secret
+        guard isCurrentKey || isPendingKey else { return revoke(session) }
         guard session.takeCapabilities(auth.caps[EntityType.mon.name] ?? ByteBuffer()) else { return }
         session.subscriptions = session.subscriptions.filter {
             session.maySubscribe(to: $0.key, at: monitor.release)

@@ -36,15 +36,10 @@ package final class AuthService: ServiceState, PaxosService {
 
     let monMaps: any MonMapEditor
     let acceptsClients: () -> Bool
-    let hasFault: (InjectedFault) -> Bool
 
-    init(
-        context: ServiceContext, monMaps: any MonMapEditor, acceptsClients: @escaping () -> Bool,
-        hasFault: @escaping (InjectedFault) -> Bool
-    ) {
+    init(context: ServiceContext, monMaps: any MonMapEditor, acceptsClients: @escaping () -> Bool) {
         self.monMaps = monMaps
         self.acceptsClients = acceptsClients
-        self.hasFault = hasFault
         super.init(context: context, name: StorePrefix.auth)
     }
 
@@ -91,7 +86,6 @@ package final class AuthService: ServiceState, PaxosService {
             if next == 1 { forgetInitialKeyring() }
         }
         globalIDs.maximum = state.maxGlobalID
-        if hasFault(.trustOwnGlobalIDs) { settleGlobalIDs() }
         forgetReplacedKeys()
         onKeysChanged?(keyServer)
         context.emit(.keysCommitted)

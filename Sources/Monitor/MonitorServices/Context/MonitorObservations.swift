@@ -16,6 +16,4 @@ package protocol MonitorObservations {
     func rank(of session: Session) -> Int?
     /// Writes the output of `mon_status`.
     func dumpStatus(to formatter: inout CephFormatter)
-    /// Whether the simulator has injected a bug.
-    func hasFault(_ fault: InjectedFault) -> Bool
 }

@@ -66,5 +66,4 @@ extension SoleMember: MonitorObservations {
     func separatedPairs(without down: Set<Int32>) -> [(Int32, Int32)] { separated }
     func rank(of session: Session) -> Int? { nil }
     func dumpStatus(to formatter: inout CephFormatter) {}
-    func hasFault(_ fault: InjectedFault) -> Bool { false }
 }

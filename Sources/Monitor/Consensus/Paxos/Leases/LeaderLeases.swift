@@ -5,9 +5,20 @@ struct LeaderLeases {
     private struct Peon {
         /// When the leader sent the newest message that the peon has acknowledged.
         var acknowledged: Duration
+        /// The leases that the peon has yet to acknowledge, oldest first.
         var unacknowledged: [(expires: UTime, sent: Duration)] = []
+        /// The stamp of the peon's latest acknowledgement.
         var lastStamp: UTime?
         var hasRepliedSinceRenewal = true
+
+        /// The position in `unacknowledged` of the lease that an acknowledgement refers to; nil for a duplicate.
+        func indexOfLease(acknowledgedWith stamp: UTime) -> Int? {
+            // swift-ceph-mon echoes the lease's expiry.
+            if let index = unacknowledged.firstIndex(where: { $0.expires == stamp }) { return index }
+            // ceph-mon does not, but acknowledges each lease in order.
+            let isDuplicate = stamp == lastStamp && !stamp.isZero
+            return isDuplicate ? nil : unacknowledged.indices.first
+        }
     }
 
     private var peons: [Int: Peon]
@@ -16,7 +27,7 @@ struct LeaderLeases {
         self.peons = Dictionary(uniqueKeysWithValues: peons.map { ($0, Peon(acknowledged: now)) })
     }
 
-    /// The time from which the promises of all peons run.
+    /// The latest time up to which every peon has acknowledged the leader's messages. Their lease promises run from then.
     var acknowledged: Duration { peons.values.lazy.map(\.acknowledged).min() ?? .zero }
 
     var haveAllReplied: Bool { peons.values.allSatisfy(\.hasRepliedSinceRenewal) }
@@ -28,14 +39,14 @@ struct LeaderLeases {
         }
     }
 
-    /// - Parameter stamp: the expiry of the lease. ceph-mon sends its clock instead, but acknowledges each lease in order.
+    /// Records that a peon has acknowledged a lease, and thereby all earlier ones.
+    /// - Parameter stamp: the expiry of the lease. ceph-mon sends its clock instead.
     mutating func noteAcknowledgement(from rank: Int, stamp: UTime) {
-        guard var peon = peons[rank], !peon.unacknowledged.isEmpty else { return }
-        let named = peon.unacknowledged.firstIndex { $0.expires == stamp }
-        guard let index = named ?? (stamp != peon.lastStamp || stamp.isZero ? 0 : nil) else { return }
+        guard var peon = peons[rank], let index = peon.indexOfLease(acknowledgedWith: stamp) else { return }
         peon.acknowledged = max(peon.acknowledged, peon.unacknowledged[index].sent)
         peon.unacknowledged.removeFirst(index + 1)
-        (peon.lastStamp, peon.hasRepliedSinceRenewal) = (stamp, true)
+        peon.lastStamp = stamp
+        peon.hasRepliedSinceRenewal = true
         peons[rank] = peon
     }
 

@@ -7,10 +7,13 @@ struct PeonLease {
     /// The monotonic limit, which keeps a clock that is behind from prolonging the lease.
     private var end = Duration.zero
 
+    /// Creates a lease that is never valid.
     init() {}
 
     init(_ lease: MMonPaxos, at now: Duration) {
-        (expires, end) = (lease.leaseTimestamp, now + lease.leaseTimestamp.since(lease.sentTimestamp))
+        let duration = lease.leaseTimestamp.since(lease.sentTimestamp)
+        expires = lease.leaseTimestamp
+        end = now + duration
     }
 
     func isValid(at now: Duration, wallClock: UTime) -> Bool { now < end && wallClock < expires }

@@ -1,4 +1,5 @@
 import Consensus
+import Foundation
 import Monitor
 import TestSupport
 import Testing
@@ -6,11 +7,11 @@ import Testing
 @testable import MonitorSimulation
 
 /// Verifies that the invariant checker finds every injectable bug, and that a monitor's own invariant checks stop the
-/// bugs that they cover before any data is harmed.
-@Suite(.tier(.slow)) struct InjectedFaultTests {
+/// bugs that they cover before any data is harmed. `tools/dev/mutation/run --bugs` runs those tests once for each bug.
+@Suite(.tier(.slow)) struct InjectedBugTests {
     /// The faults that expose a bug quickly, and the invariants that it may violate first. The second set is empty for
     /// bugs that only the monitor's own checks catch, because their damage takes many runs to appear.
-    private static func plan(for bug: InjectedFault) -> (
+    private static func plan(for bug: InjectedBug) -> (
         kinds: Set<PlannedFault.Kind>, broken: Set<Invariant>
     ) {
         switch bug {
@@ -36,7 +37,7 @@ import Testing
     }
 
     private func firstViolation(
-        of bug: InjectedFault, enforcingInvariants: Bool, seeds: ClosedRange<UInt64>
+        of bug: InjectedBug, enforcingInvariants: Bool, seeds: ClosedRange<UInt64>
     ) throws -> Violation? {
         for seed in seeds {
             var plan = SimulationPlan(
@@ -47,13 +48,13 @@ import Testing
             if bug == .copyFromAnyPeer { plan.corruptLastHolder() }
             if bug == .trustOwnGlobalIDs { plan.forgetRangeOfGlobalIDs() }
             if bug == .leaveWithoutPermit { plan = .slowSite(seed: seed) }
-            plan.faults = [bug]
             plan.usesLeases = [
                 .forgetPromise, .trustRefusal, .starveLeases, .commitUnderOldLease, .keepLeaseWhenAccepting,
             ].contains(bug)
             plan.enforcesMonitorInvariants = enforcingInvariants
             if [.trimPastSync, .resumeHalfSync, .trimNewest].contains(bug) {
-                (plan.tunables.paxosMin, plan.tunables.paxosTrimMin) = (5, 2)
+                plan.tunables.paxosMin = 5
+                plan.tunables.paxosTrimMin = 2
                 plan.tunables.syncMaxPayloadKeys = 5
             }
             guard let violation = try Simulation(plan).runPlan() else { continue }
@@ -63,8 +64,8 @@ import Testing
         return nil
     }
 
-    @Test(arguments: InjectedFault.allCases.filter { !plan(for: $0).broken.isEmpty })
-    func `the invariant checker finds an injected bug`(_ bug: InjectedFault) throws {
+    @Test(.needsInjectedBug, arguments: InjectedBug.applied.filter { !plan(for: $0).broken.isEmpty })
+    func `the invariant checker finds an injected bug`(_ bug: InjectedBug) throws {
         let broken = Self.plan(for: bug).broken
         let violation = try #require(
             try firstViolation(of: bug, enforcingInvariants: false, seeds: 1...60),
@@ -72,8 +73,8 @@ import Testing
         #expect(broken.contains(violation.invariant), "\(violation)")
     }
 
-    @Test(arguments: InjectedFault.allCases.filter(\.isCaughtByMonitor))
-    func `a monitor stops before it violates one of its own invariants`(_ bug: InjectedFault) throws {
+    @Test(.needsInjectedBug, arguments: InjectedBug.applied.filter(\.isCaughtByMonitor))
+    func `a monitor stops before it violates one of its own invariants`(_ bug: InjectedBug) throws {
         let violation = try #require(
             try firstViolation(of: bug, enforcingInvariants: true, seeds: 1...60), "no violation in 60 seeds"
         )
@@ -82,8 +83,14 @@ import Testing
 
     @Test func `every bug is covered by the invariant checker or by the monitor`() {
         #expect(
-            InjectedFault.allCases.filter { Self.plan(for: $0).broken.isEmpty && !$0.isCaughtByMonitor } == []
+            InjectedBug.allCases.filter { Self.plan(for: $0).broken.isEmpty && !$0.isCaughtByMonitor } == []
         )
+    }
+
+    @Test func `every bug has a patch, and every patch a test`() throws {
+        let patches = try FileManager.default.contentsOfDirectory(
+            atPath: "\(Repository.root.path)/tools/dev/mutation/bugs")
+        #expect(Set(patches) == Set(InjectedBug.allCases.map { "\($0.rawValue).patch" }))
     }
 
     @Test func `a corrupt monitor waits for the only peer that has the newest values`() throws {
@@ -193,18 +200,10 @@ extension SimulationPlan {
             PlannedFault(
                 kind: .partition, time: 4_000_000_000, span: span / 2, host: 0, other: 1, amount: 1))
     }
-
 }
 
-extension InjectedFault {
-    /// Whether the monitor's own invariant checks catch this fault.
-    var isCaughtByMonitor: Bool {
-        switch self {
-        case .acceptLowerNumber, .commitWithMinority, .electOnEvenEpoch, .commitUnderOldLease, .voteTwice,
-            .winWithMinority, .reuseVersion, .leadUnpromised, .overlapRounds, .keepLeaseWhenAccepting,
-            .trimNewest:
-            true
-        default: false
-        }
+extension Trait where Self == ConditionTrait {
+    fileprivate static var needsInjectedBug: Self {
+        .enabled(if: !InjectedBug.applied.isEmpty, "INJECTED_BUG is not set")
     }
 }
