@@ -108,6 +108,9 @@ private struct Outage {
     private func checkResult(_ result: ProgramResult, from chosen: [SavedSource]) throws {
         let label = "\(label): from \(chosen.map { $0.path.suffix(2) }): \(result.errorText)\(result.text)"
         try #require(result.status == 0, "\(label)")
+        if result.text.contains("two pools had the same id") {
+            #expect(result.text.contains(/(?m)^  [12]\. BEFORE any OSD starts/), "\(label)")
+        }
         let found = try items(in: target)
         let cluster = try StoreProfile(SnapshotStore(path: "\(target)/store.db")).cluster
         let own = sources.filter { $0.truth.cluster == cluster }

@@ -103,15 +103,13 @@ package enum Deployment: String, CaseIterable, Sendable {
                 "on every other host that had a monitor: \(disableCommand(["NAME"], of: rescue.monMap))",
                 at: 0)
         }
-        let clashes = rescue.poolClashes.map(\.step)
         if self == .cephadm {
             // The last step consists of `ceph orch` commands, which hang until a manager runs.
             let start = "on every host, to start managers and OSDs: \(startOSDsCommand(in: rescue.monMap))"
             let setup = rescue.hasConfiguration ? [] : Self.cephadmSetupSteps(name, rescue.monMap)
             steps.insert(
-                contentsOf: clashes + [restartDaemonsStep(rescue.monMap), start] + setup, at: steps.count - 1)
+                contentsOf: [restartDaemonsStep(rescue.monMap), start] + setup, at: steps.count - 1)
         } else {
-            steps += clashes
             if self == .rook {
                 steps.append(
                     "for each OSD in maintenance: kubectl rook-ceph maintenance stop rook-ceph-osd-ID")
@@ -120,7 +118,7 @@ package enum Deployment: String, CaseIterable, Sendable {
                 "\(self == .rook ? "" : "on every host with OSDs: ")\(startOSDsCommand(in: rescue.monMap))")
             steps.append(restartDaemonsStep(rescue.monMap))
         }
-        return steps + [restartClientsStep]
+        return rescue.poolClashes.map(\.step) + steps + [restartClientsStep]
     }
 
     /// Running daemons and clients hold tickets whose keys a recovered store may not have, and then hang without an error.

@@ -27,7 +27,9 @@ package struct RecoveredMonitor {
         guard canStart else { return }
         let standard = deployment.startCommand(of: name, in: map)
         startCommand = given ?? standard.map { (chown.map { "\($0); " } ?? "") + $0 }
-        if startCommand == nil, deployment == .rook, Self.kubectlReaches(map.fsid) {
+        // Rook's steps start its operator, and with it the OSDs, which must wait until a clash of pools is resolved.
+        if startCommand == nil, deployment == .rook, rescue.poolClashes.isEmpty, Self.kubectlReaches(map.fsid)
+        {
             let first = steps.prefix { !$0.hasSuffix("ceph -s") }
             startCommand = (["set -e"] + first).joined(separator: "\n")
             steps.removeFirst(first.count)

@@ -39,10 +39,11 @@ package struct PoolClash: Hashable {
         let tool = "ceph-objectstore-tool --no-mon-config --data-path OSD_DIRECTORY"
         return """
             BEFORE any OSD starts, remove the PGs of the lost pool \(dropped), or OSDs mix them with those of \(kept) and \
-            delete objects of both. On EVERY OSD, run `\(tool) --op get-osdmap --file map && TZ=UTC osdmaptool map --dump json | \
-            grep -cF '\(created)'`. Only if that prints a number above 0, the OSD has the lost pool: list its PGs with \
-            `\(tool) --op list-pgs`, and save and remove each PG \(id).* with `\(tool) --op export-remove --pgid PG --file FILE`. \
-            In a container, put FILE on a directory of the host
+            delete objects of both. On EVERY OSD, run `\(tool) --op get-osdmap --file map && \
+            TZ=UTC osdmaptool map --dump json > map.json && grep -cF '\(created)' map.json`. If that fails before it prints a \
+            number, correct the cause. If the number is above 0, the OSD has the lost pool: list its PGs with \
+            `\(tool) --op list-pgs`, and save and remove each PG \(id).* with `\(tool) --op export-remove --pgid PG --file FILE`, \
+            with a new FILE each time. If the OSD has a container, run these commands in a shell there, and keep FILE on the host
             """
     }
 }

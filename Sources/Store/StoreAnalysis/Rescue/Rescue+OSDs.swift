@@ -22,7 +22,8 @@ extension Rescue {
     /// maps, with pools that this store does not know.
     package var unreadOSDs: [Int32] {
         let read = readOSDs
-        let maps = [osdMap] + rivalMaps
+        // After a split, the new map may continue the other side's.
+        let maps = [osdMap] + [osdMaps.newest.newestOSDMap].compactMap(\.self) + rivalMaps
         return osdMap.osdNumbers.filter { osd in
             osdMap.exists(osd) && !read.contains(osd) && maps.contains { $0.isUp(osd) }
         }
