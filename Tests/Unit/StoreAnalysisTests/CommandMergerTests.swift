@@ -27,6 +27,12 @@ struct CommandMergerTests {
         #expect(merged(lines) == [Self.line])
     }
 
+    @Test(arguments: [[0, 0, 1], [0, 1, 0]])
+    func `A command that swift-ceph-mon has forwarded is one line`(order: [Int]) {
+        let finished = Self.finished.replacing("client.41 ", with: "client.? 10.0.0.5:0/1")
+        #expect(merged(order.map { [Self.received, finished][$0] }, secondsApart: 0) == [Self.line])
+    }
+
     @Test func `A repeated command has a line for each run, and only the finished run counts as such`() {
         let lines = merged([Self.received, Self.forwarded, Self.received, Self.forwarded, Self.finished])
         #expect(lines == ["\(Self.line) (not logged as finished)", Self.line])

@@ -19,8 +19,10 @@ struct History: ParsableCommand {
             Each line names the Paxos version that committed the change, if the log still has it. To see its transaction:
             monstore-tool PATH dump-paxos --start N --end N --decode
 
-            --who prints one line per command. A change that is 'not logged as finished' may have failed, had no effect, or \
-            been run by the manager, or that line was lost in a restart. 'blame' finds the commands that changed one object.
+            --who prints one line per command, with the Paxos version of its audit line. Two identical commands of one \
+            session can share a line if one has changed nothing. A change that is 'not logged as finished' may have failed, \
+            had no effect, or been run by the manager, or that line was lost in a restart. 'blame' finds the \
+            commands that changed one object.
             """)
 
     @OptionGroup var store: StoreArgument

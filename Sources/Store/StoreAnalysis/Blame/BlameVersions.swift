@@ -74,6 +74,8 @@ struct BlameVersions {
     /// The values in the oldest version, which has no predecessor to compare with.
     func base(_ version: UInt64) throws -> BlameTouch {
         switch subject.kind {
+        // Before 16.2, no service records the changes of config-keys.
+        case .configKey where version == 0: return BlameTouch()
         case .config, .configKey: return try storedValues()
         case _ where version <= 1: return BlameTouch()
         case .auth:

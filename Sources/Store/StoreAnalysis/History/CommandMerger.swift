@@ -4,8 +4,8 @@ import CephEncoding
 
 /// Replaces the audit lines of each command in a history by one line. Other events pass unchanged, and in order.
 ///
-/// A command leaves up to three lines: `dispatch` from the monitor that received it, `dispatch` without the client's address
-/// from the leader, and `finished`. The monitors' lines may be committed in any order, so events are held back for a while.
+/// A command leaves up to three lines: `dispatch` from the monitor that received it, `dispatch` from the leader, and `finished`.
+/// Only swift-ceph-mon as the leader logs the client's address. The monitors' lines may be committed in any order, so events are held back for a while.
 package struct CommandMerger {
     /// The longest time between the lines of one command, in seconds.
     private static let window: Int64 = 60
@@ -92,14 +92,23 @@ package struct CommandMerger {
 extension LoggedCommand {
     /// Whether this line can belong to the same run of the command as the others.
     fileprivate func complements(_ others: [LoggedCommand]) -> Bool {
-        others.allSatisfy { other in
+        guard isFinished || others.count(where: { !$0.isFinished }) < 2 else { return false }
+        return others.allSatisfy { other in
             guard isFinished != other.isFinished else {
-                return !isFinished && (address == nil) != (other.address == nil)
+                return !isFinished && mayBeForwarded(with: other, among: others)
             }
-            // Only the monitor that received the command knows the address, so a `finished` line with one was not forwarded.
+            // A `finished` line with an address belongs to a command from that address.
             let finished = isFinished ? self : other
             return finished.address == nil || address == other.address
         }
+    }
+
+    /// Whether two lines that are not `finished` can be those of a peon and of the leader.
+    private func mayBeForwarded(with other: LoggedCommand, among others: [LoggedCommand]) -> Bool {
+        guard let address, let theirs = other.address else { return address != nil || other.address != nil }
+        guard address == theirs, stage == "dispatch", other.stage == "dispatch" else { return false }
+        // After a finished run, only the difference between two monitors' clocks can explain another line.
+        return !others.contains(where: \.isFinished) || distance(to: other.time) < 1
     }
 
     fileprivate func distance(to others: [LoggedCommand]) -> Double {
