@@ -24,12 +24,11 @@ package struct RecoveredMonitor {
         name = Deployment.member(ofDirectory: dataDirectory, in: map) ?? map.ranks.first ?? "NAME"
         let chown = deployment.chownCommand(for: dataDirectory)
         steps = [chown].compactMap(\.self) + deployment.rescueSteps(rescue, startOf: name)
-        guard canStart else { return }
+        // Starting a monitor can start OSDs too, through systemd's targets or Rook's operator.
+        guard canStart, rescue.poolClashes.isEmpty else { return }
         let standard = deployment.startCommand(of: name, in: map)
         startCommand = given ?? standard.map { (chown.map { "\($0); " } ?? "") + $0 }
-        // Rook's steps start its operator, and with it the OSDs, which must wait until a clash of pools is resolved.
-        if startCommand == nil, deployment == .rook, rescue.poolClashes.isEmpty, Self.kubectlReaches(map.fsid)
-        {
+        if startCommand == nil, deployment == .rook, Self.kubectlReaches(map.fsid) {
             let first = steps.prefix { !$0.hasSuffix("ceph -s") }
             startCommand = (["set -e"] + first).joined(separator: "\n")
             steps.removeFirst(first.count)

@@ -148,6 +148,9 @@ struct Recover: ParsableCommand {
         )
         if let command = plan.monitor.startCommand {
             try output.line("then start the monitor with:\n\(command)")
+        } else if !rescue.poolClashes.isEmpty {
+            try output.line(
+                "the monitor is not started, because that can start OSDs, whose PGs must be removed first")
         }
         if !plan.unsearchedHosts.isEmpty {
             try output.line(

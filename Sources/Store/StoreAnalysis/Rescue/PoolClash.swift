@@ -38,8 +38,9 @@ package struct PoolClash: Hashable {
     package var step: String {
         let tool = "ceph-objectstore-tool --no-mon-config --data-path OSD_DIRECTORY"
         return """
-            BEFORE any OSD starts, remove the PGs of the lost pool \(dropped), or OSDs mix them with those of \(kept) and \
-            delete objects of both. On EVERY OSD, run `\(tool) --op get-osdmap --file map && \
+            BEFORE any OSD starts, which starting a monitor can cause, remove the PGs of the lost pool \(dropped), or OSDs \
+            mix them with those of \(kept) and delete objects of both. \
+            On EVERY OSD, run `\(tool) --op get-osdmap --file map && \
             TZ=UTC osdmaptool map --dump json > map.json && grep -cF '\(created)' map.json`. If that fails before it prints a \
             number, correct the cause. If the number is above 0, the OSD has the lost pool: list its PGs with \
             `\(tool) --op list-pgs`, and save and remove each PG \(id).* with `\(tool) --op export-remove --pgid PG --file FILE`, \
