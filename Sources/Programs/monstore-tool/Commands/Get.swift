@@ -59,7 +59,9 @@ struct Get: ParsableCommand {
         let reader = try store.openForReading()
         let names = words.dropLast(hasOutWords ? 2 : 0)
         let selection = try KeySelection(prefix: names.first, key: names.dropFirst().first, in: reader)
-        guard let key = selection.single else { return try getMap(words[0], from: reader) }
+        guard let key = selection.single else {
+            return try getMap(selection.prefix ?? words[0], from: reader)
+        }
         guard version == nil else {
             throw ValidationError("--version selects a version of a map, and cannot be combined with a key")
         }

@@ -65,7 +65,8 @@ struct BlameCommand: ParsableCommand {
         let (changes, omitted) = try blame(subject, scratch).changes(last: last)
         guard !changes.isEmpty else {
             let part = subject.part.map { " \($0)" } ?? ""
-            throw ToolError.notFound("no version in the store has \(subject.title)\(part)")
+            let limit = subject.kind == .configKey ? "; config-keys have versions only since Ceph 16.2" : ""
+            throw ToolError.notFound("no version in the store has \(subject.title)\(part)\(limit)")
         }
         var output = Output()
         if let style = format.style {

@@ -57,8 +57,10 @@ package struct BlameSubject: Hashable, Sendable {
         func isOption(_ word: String) -> Bool {
             [word, word.replacing("-", with: "_")].contains(option.name)
         }
-        guard let part else { return option.section == name || isOption(name) }
-        return option.section == name && isOption(part)
+        // A mask follows its section, as in `client/host:box`.
+        let isInSection = option.section == name || option.section.hasPrefix("\(name)/")
+        guard let part else { return isInSection || isOption(name) }
+        return isInSection && isOption(part)
     }
 
     /// The Paxos service that stores the subject.

@@ -5,7 +5,8 @@ import CephEncoding
 /// Replaces the audit lines of each command in a history by one line. Other events pass unchanged, and in order.
 ///
 /// A command leaves up to three lines: `dispatch` from the monitor that received it, `dispatch` from the leader, and `finished`.
-/// Only swift-ceph-mon as the leader logs the client's address. The monitors' lines may be committed in any order, so events are held back for a while.
+/// Only swift-ceph-mon as the leader logs the client's address. The monitors' lines may be committed in any order, so events
+/// are held back for a while.
 package struct CommandMerger {
     /// The longest time between the lines of one command, in seconds.
     private static let window: Int64 = 60
