@@ -431,8 +431,9 @@ let package = Package(
             name: "MonitorDaemonTests",
             dependencies: [
                 "CCompression", "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "Consensus",
-                "Messenger", "Monitor", "MonitorDaemon", "MonitorServices", "MonitorStore", "StoreAnalysis",
-                "TestSupport", "WebPort", nio, nioConcurrency, nioEmbedded, nioPosix,
+                "DatabaseReader", "Messenger", "Monitor", "MonitorDaemon", "MonitorServices", "MonitorStore",
+                "StoreAnalysis", "SystemSupport", "TestSupport", "WebPort", nio, nioConcurrency, nioEmbedded,
+                nioPosix,
             ], path: "Tests/Unit/MonitorDaemonTests"),
         .testTarget(
             name: "ClusterWatchTests",

@@ -25,7 +25,8 @@ import Testing
         let versions = Versions()
         let history = StoreHistory(sources: [try HistorySource(versions, order: PaxosOrder(), after: 0)])
         var changes: [String] = []
-        history.forEach(where: { $0.time ?? .zero >= HistoryStore.time(99) }) { changes += $0.changes }
+        let isLate = { (event: HistoryEvent) in event.time ?? .zero >= HistoryStore.time(99) }
+        history.forEach(where: isLate) { changes += $0.changes }
         #expect(changes == ["change 99", "change 100"])
         #expect(versions.described == [99, 100])
     }
@@ -40,9 +41,8 @@ import Testing
             $0.oldBlocklist = [addresses[0]]
         }
         var changes: [String] = []
-        try StoreHistory(reader: story.store.store).forEach(where: { $0.version == 3 }) {
-            changes += $0.changes
-        }
+        let isLast = { (event: HistoryEvent) in event.version == 3 }
+        try StoreHistory(reader: story.store.store).forEach(where: isLast) { changes += $0.changes }
         #expect(
             changes == [
                 "\(addresses[2]) blocklisted until \(until)", "\(addresses[0]) no longer blocklisted",

@@ -27,7 +27,7 @@ import Testing
         #expect(events.map(\.service) == ["logm", "kv", "logm", "logm", "kv"])
         #expect(events.map(\.isEstimated) == [false, true, false, false, true])
         #expect(events[1].time == HistoryStore.time(10) && events[4].time == HistoryStore.time(30))
-        #expect(events[4].description == "~\(HistoryStore.time(30))  kv v2: b set (1 byte)")
+        #expect(events[4].description == "~\(HistoryStore.time(30))  paxos 5  kv v2: b set (1 byte)")
     }
 
     @Test func `Changes older than the Paxos log are listed first`() throws {
