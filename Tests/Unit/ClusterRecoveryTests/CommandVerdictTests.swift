@@ -109,7 +109,8 @@ private struct Outage {
         let label = "\(label): from \(chosen.map { $0.path.suffix(2) }): \(result.errorText)\(result.text)"
         try #require(result.status == 0, "\(label)")
         if result.text.contains("two pools had the same id") {
-            #expect(result.text.contains(/(?m)^  [12]\. BEFORE any OSD starts/), "\(label)")
+            #expect(result.text.contains(/(?m)^  [12]\. BEFORE you start/), "\(label)")
+            #expect(result.text.contains("the monitor is not started"), "\(label)")
         }
         let found = try items(in: target)
         let cluster = try StoreProfile(SnapshotStore(path: "\(target)/store.db")).cluster

@@ -118,6 +118,19 @@ import Testing
         #expect(throws: UnchosenSides.self) { try makeRecovery().makePlan() }
     }
 
+    @Test mutating func `The monitors of the other side are retired too`() throws {
+        let own = try addStore("ceph/mon/ceph-a")
+        let other = try addStore("ceph/mon/ceph-b")
+        settings.dataDirectory = other
+        settings.members = ["b=10.0.0.2,c=10.0.0.3"]
+        let split = try makeRecovery()
+        _ = try split.apply(split.makePlan())
+        settings.dataDirectory = own
+        settings.members = []
+        settings.side = [own]
+        #expect(try makeRecovery().makePlan().contents.rescue.formerMonitors == ["b", "c"])
+    }
+
     @Test func `Undo is refused once the new monitor has committed`() throws {
         let store = try addStore("ceph/mon/ceph-a")
         let recovery = try makeRecovery()

@@ -90,7 +90,7 @@ package enum Deployment: String, CaseIterable, Sendable {
         // MicroCeph enables the service again whenever its own daemon starts.
         case .microceph:
             "snap stop --disable microceph.mon; mv /var/snap/microceph/common/data/mon /var/snap/microceph/common/data/mon.old"
-        case .rook: "kubectl -n rook-ceph delete deployment \(all("rook-ceph-mon-"))"
+        case .rook: "kubectl -n rook-ceph delete deployment \(all("rook-ceph-mon-")) --ignore-not-found"
         }
     }
 
@@ -98,7 +98,7 @@ package enum Deployment: String, CaseIterable, Sendable {
     package func rescueSteps(_ rescue: Rescue, startOf name: String) -> [String] {
         var steps = steps(
             startOf: name, rescue.monMap, isMoved: rescue.hasNewAddress, retiring: rescue.formerMonitors)
-        if rescue.formerMonitors.isEmpty, !rescue.hasOldMonMap, self != .rook {
+        if !rescue.hasOldMonMap, self != .rook {
             steps.insert(
                 "on every other host that had a monitor: \(disableCommand(["NAME"], of: rescue.monMap))",
                 at: 0)

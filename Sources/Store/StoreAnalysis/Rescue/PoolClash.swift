@@ -38,7 +38,7 @@ package struct PoolClash: Hashable {
     package var step: String {
         let tool = "ceph-objectstore-tool --no-mon-config --data-path OSD_DIRECTORY"
         return """
-            BEFORE any OSD starts, which starting a monitor can cause, remove the PGs of the lost pool \(dropped), or OSDs \
+            BEFORE you start any monitor or OSD, remove the PGs of the lost pool \(dropped), or OSDs \
             mix them with those of \(kept) and delete objects of both. \
             On EVERY OSD, run `\(tool) --op get-osdmap --file map && \
             TZ=UTC osdmaptool map --dump json > map.json && grep -cF '\(created)' map.json`. If that fails before it prints a \

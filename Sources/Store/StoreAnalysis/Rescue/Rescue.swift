@@ -49,7 +49,7 @@ package struct Rescue {
     /// The store with the newest monmap; nil if there is none.
     let monMapSource: StoreSource?
     private(set) var lastHolders = LastHolders()
-    /// Members of the lost cluster that will not be in the new one.
+    /// Members of the lost cluster, on any side, that will not be in the new one.
     package let formerMonitors: [String]
     package var osdMap: OSDMap { osdMaps.map }
     package var osdEpochs: ClosedRange<UInt64> { osdMaps.first...osdMaps.last }
@@ -95,7 +95,8 @@ package struct Rescue {
         hasNewAddress = new.monitors.contains { member in
             !known.monitors.contains { $0.value.publicAddresses == member.value.publicAddresses }
         }
-        formerMonitors = known.ranks.filter { !new.contains($0) }
+        let rivals = Set(inputs.leftOut.flatMap { Self.knownMembers($0).ranks }).subtracting(known.ranks)
+        formerMonitors = (known.ranks + rivals.sorted()).filter { !new.contains($0) }
         monMap = new
         if monMapSource == nil { deduceSettings() }
         monMap.lastChanged = max(monMap.lastChanged, inputs.now ?? .zero)
