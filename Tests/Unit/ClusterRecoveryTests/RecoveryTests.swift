@@ -128,7 +128,9 @@ import Testing
         settings.dataDirectory = own
         settings.members = []
         settings.side = [own]
-        #expect(try makeRecovery().makePlan().contents.rescue.formerMonitors == ["b", "c"])
+        let plan = try makeRecovery().makePlan()
+        #expect(plan.contents.rescue.formerMonitors == ["b", "c"])
+        #expect(plan.monitor.steps.contains { $0.hasPrefix("on every other host that had a monitor") })
     }
 
     @Test func `Undo is refused once the new monitor has committed`() throws {

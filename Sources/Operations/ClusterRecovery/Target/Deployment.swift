@@ -98,11 +98,7 @@ package enum Deployment: String, CaseIterable, Sendable {
     package func rescueSteps(_ rescue: Rescue, startOf name: String) -> [String] {
         var steps = steps(
             startOf: name, rescue.monMap, isMoved: rescue.hasNewAddress, retiring: rescue.formerMonitors)
-        if !rescue.hasOldMonMap, self != .rook {
-            steps.insert(
-                "on every other host that had a monitor: \(disableCommand(["NAME"], of: rescue.monMap))",
-                at: 0)
-        }
+        if rescue.mayHaveUnknownMonitors { addStepForUnknownMonitors(to: &steps, rescue.monMap) }
         if self == .cephadm {
             // The last step consists of `ceph orch` commands, which hang until a manager runs.
             let start = "on every host, to start managers and OSDs: \(startOSDsCommand(in: rescue.monMap))"
@@ -119,6 +115,19 @@ package enum Deployment: String, CaseIterable, Sendable {
             steps.append(restartDaemonsStep(rescue.monMap))
         }
         return rescue.poolClashes.map(\.step) + steps + [restartClientsStep]
+    }
+
+    private func addStepForUnknownMonitors(to steps: inout [String], _ map: MonMap) {
+        guard self == .rook else {
+            return steps.insert(
+                "on every other host that had a monitor: \(disableCommand(["NAME"], of: map))", at: 0)
+        }
+        // `recover` runs Rook's first steps as a script, so this one precedes only the last, which starts the operator.
+        let list = "kubectl -n rook-ceph get deployment -l app=rook-ceph-mon"
+        let members = map.ranks.joined(separator: ", ")
+        steps.insert(
+            "delete the deployment of every monitor but \(members) that this lists: \(list)",
+            at: steps.count - 1)
     }
 
     /// Running daemons and clients hold tickets whose keys a recovered store may not have, and then hang without an error.

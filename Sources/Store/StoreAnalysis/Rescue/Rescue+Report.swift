@@ -131,6 +131,12 @@ extension Rescue {
     /// Whether an old monmap was found. Otherwise the names of the lost monitors are unknown.
     package var hasOldMonMap: Bool { monMapSource != nil }
 
+    /// Whether a host may have a monitor that ``formerMonitors`` does not name. An OSD's map names no monitors, and a member
+    /// that has moved leaves a monitor of the same name behind.
+    package var mayHaveUnknownMonitors: Bool {
+        !hasOldMonMap || hasNewAddress || !inputs.leftOut.isEmpty || !inputs.otherOSDs.isEmpty
+    }
+
     private var missingConfiguration: [RescueLoss] {
         guard !hasConfiguration else { return [] }
         return [
