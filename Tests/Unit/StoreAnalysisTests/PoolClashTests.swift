@@ -16,7 +16,7 @@ import Testing
         kept = try #require(StoreProfile(store).osdMap)
         let id = try #require(kept.pools.keys.first)
         var rival = kept
-        rival.pools[id]?.createTime = UTime(seconds: 86_400, nanoseconds: 0)
+        rival.pools[id]?.createTime = UTime(seconds: 1_700_000_000)
         rival.poolNames[id] = "theirs"
         self.rival = rival
     }
@@ -24,7 +24,7 @@ import Testing
     @Test func `a pool with the id of a kept one is named once, with its creation time`() {
         let clashes = PoolClash.all(in: kept, among: [kept, rival, rival])
         #expect(clashes.map(\.dropped) == ["theirs"])
-        #expect(clashes.first?.step.contains("grep -cF '1970-01-02T00:00:00.000000+0000'") == true)
+        #expect(clashes.first?.step.contains("grep -cF '2023-11-14T22:13:20.000000+0000'") == true)
     }
 
     @Test func `a renamed pool is no clash`() {
