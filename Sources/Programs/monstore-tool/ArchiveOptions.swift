@@ -24,9 +24,8 @@ enum ArchiveOptions {
 
     /// Opens an archive with the key from `--archive-key`.
     static func archive(_ path: String) throws -> Archive {
-        // Each frame briefly needs many megabytes. malloc must keep that memory, because mapping it again takes longer than
-        // reading the frame.
-        for setting in [M_MMAP_THRESHOLD, M_TRIM_THRESHOLD] { _ = mallopt(setting, 1 << 30) }
+        // By default, malloc moves blocks as large as frames into its heap, which then fragments by several frames.
+        _ = mallopt(M_MMAP_THRESHOLD, 4 << 20)
         let secret = try secret
         if let warning = secret?.warning(forArchive: path) { Terminal.note(warning) }
         return try Archive(path: path, secret: secret)

@@ -13,9 +13,10 @@ final class PartContents {
 
     init(_ parts: [Segment.Part]) {
         self.parts = parts
-        // Older archives have larger frames.
+        // Snapshots have smaller frames than archives, and older archives have larger ones.
         let largest = Int(clamping: parts.map(\.header.contentSize).max() ?? 0)
-        cacheSize = min(max(largest, FrameHeader.contentLimit), 2 * FrameHeader.contentLimit) * 9 / 4
+        let frameSize = min(max(largest, FrameHeader.contentLimit / 2), 2 * FrameHeader.contentLimit)
+        cacheSize = frameSize * 9 / 4
     }
 
     func dropCache() {

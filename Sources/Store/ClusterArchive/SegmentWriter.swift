@@ -106,10 +106,11 @@ final class SegmentWriter {
         if let loss { throw StoreError(.corruption, loss) }
         var rest = frames[...]
         while let first = rest.first {
+            let limit = max(UInt64(FrameHeader.contentLimit), first.header.contentSize)
             var size: UInt64 = 0
             let readable = rest.prefix { frame in
-                defer { size += frame.header.contentSize }
-                return size < FrameHeader.contentLimit && file.canRead(frame)
+                size += frame.header.contentSize
+                return size <= limit && file.canRead(frame)
             }
             if readable.isEmpty {
                 // The frame was encrypted before a restart, with a key that only the recipients have.
