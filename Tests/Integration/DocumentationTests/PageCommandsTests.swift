@@ -25,46 +25,19 @@ import Testing
             let context = "\(command.page): $ \(command.text)"
             #expect(result.status == 0, "\(context)\n\(result.errorText)")
             #expect(!command.output.isEmpty, "\(context)\nthe page shows no output")
-            #expect(Self.matches(result.text, command.output[...]), "\(context)\nprints:\n\(result.text)")
+            #expect(
+                ShownOutput.matches(result.text, command.output[...]), "\(context)\nprints:\n\(result.text)")
         }
     }
 
     @Test func `Missing, extra and different lines do not match the output on a page`() {
         #expect(
-            Self.matches("a 12 b\nc\nd\n", ["a … b", "…"]) && Self.matches("a\nb\nc\n", ["a", "…", "c"]))
-        for output in ["", "a\n", "a\nb\nc\n", "a\nc\n"] { #expect(!Self.matches(output, ["a", "b"])) }
-        #expect(!Self.matches("", ["…"]) && !Self.matches("a\n", ["a", "…"]))
-    }
-
-    /// Whether a program's output is the one on a page, where a line `…` stands for one or more lines.
-    private static func matches(_ output: String, _ shown: ArraySlice<String>) -> Bool {
-        var lines = output.components(separatedBy: "\n")[...]
-        while lines.last == "" { lines.removeLast() }
-        return matches(lines, shown)
-    }
-
-    private static func matches(_ lines: ArraySlice<String>, _ shown: ArraySlice<String>) -> Bool {
-        guard let line = lines.first, let expected = shown.first else {
-            return lines.isEmpty && shown.isEmpty
+            ShownOutput.matches("a 12 b\nc\nd\n", ["a … b", "…"])
+                && ShownOutput.matches("a\nb\nc\n", ["a", "…", "c"]))
+        for output in ["", "a\n", "a\nb\nc\n", "a\nc\n"] {
+            #expect(!ShownOutput.matches(output, ["a", "b"]))
         }
-        guard expected == "…" else {
-            return fits(line, expected) && matches(lines.dropFirst(), shown.dropFirst())
-        }
-        return (1...lines.count).contains { matches(lines.dropFirst($0), shown.dropFirst()) }
-    }
-
-    /// Whether a line is the one on a page, where `…` stands for any text.
-    private static func fits(_ line: String, _ shown: String) -> Bool {
-        let parts = shown.components(separatedBy: "…")
-        guard parts.count > 1 else { return line == shown }
-        var rest = line[...]
-        for (index, part) in parts.enumerated() where !part.isEmpty {
-            guard let found = rest.range(of: part), index > 0 || found.lowerBound == rest.startIndex else {
-                return false
-            }
-            rest = rest[found.upperBound...]
-        }
-        return parts.last == "" || rest.isEmpty
+        #expect(!ShownOutput.matches("", ["…"]) && !ShownOutput.matches("a\n", ["a", "…"]))
     }
 
     @Test func `Every page shows commands and options that exist`() throws {
