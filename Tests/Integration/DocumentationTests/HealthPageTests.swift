@@ -42,6 +42,7 @@ import Testing
         REQUEST_STUCK SLOW_OPS SMALLER_PGP_NUM STRETCH_MODE_BUCKET_WEIGHT_IMBALANCE TELEMETRY_CHANGED TOO_FEW_OSDS
         TOO_FEW_PGS TOO_MANY_PGS UNEVEN_WEIGHTS_STRETCH_MODE WAL_DEVICE_STALLED_READ_ALERT
         """
+    private static let cephCodes = ofCeph.split(whereSeparator: \.isWhitespace).map(String.init)
 
     private let root = Repository.root
 
@@ -49,14 +50,16 @@ import Testing
         try String(contentsOf: root.appendingPathComponent("docs/operating/health.md"), encoding: .utf8)
     }
 
-    @Test func `the warnings of all of Ceph's daemons are explained`() throws {
+    @Test func `Ceph's checks for monitors and keys are explained, and the others are linked`() throws {
         let page = try page()
-        for code in Self.ofCeph.split(whereSeparator: \.isWhitespace) {
+        for code in Self.cephCodes where code.hasPrefix("MON_") || code.hasPrefix("AUTH_") {
             #expect(page.contains("`\(code)`"), "docs/operating/health.md does not explain \(code)")
         }
+        #expect(page.contains("/rados/operations/health-checks/"))
+        #expect(page.contains("/cephfs/health-messages/"))
     }
 
-    @Test func `every health warning is explained`() throws {
+    @Test func `every health check that Ceph lacks is explained`() throws {
         let page = try page()
         let files = try #require(
             FileManager.default.enumerator(
@@ -72,7 +75,7 @@ import Testing
             }
         }
         #expect(codes.count > 60)
-        for code in codes.subtracting(Self.excepted).sorted() {
+        for code in codes.subtracting(Self.excepted).subtracting(Self.cephCodes).sorted() {
             #expect(page.contains("`\(code)`"), "docs/operating/health.md does not explain \(code)")
         }
     }
