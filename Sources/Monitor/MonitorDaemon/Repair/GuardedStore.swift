@@ -6,6 +6,9 @@ import NIOCore
 /// The daemon's database. It reports the first sign of corruption, even if the caller ignores the error.
 ///
 /// The monitor needs no result of a compaction, so a block that one cannot read is only a ``compactionFault``.
+///
+/// Any other read needs more blocks than those of the keys that it returns. A search for a range of keys reads every block that
+/// holds or borders a key of the range, even an erased key. A failure in any of these blocks counts as corruption.
 final class GuardedStore: DatabaseStore, Sendable {
     private struct State {
         var database: (any DatabaseStore)?
