@@ -7,7 +7,7 @@ from lab.commands import REPOSITORY, require
 
 PAGES = REPOSITORY / "docs/operating"
 # Every command in a code block of these pages must be run.
-TASK_PAGES = ("create", "replace", "add-and-remove", "move", "upgrade", "older-clients", "full-disks")
+TASK_PAGES = ("create", "replace", "add-and-remove", "move", "upgrade", "keys", "full-disks")
 
 
 def snippets(path: Path) -> tuple[list[str], list[str]]:

@@ -84,8 +84,8 @@ def upgrade(site: Site) -> None:
 
 def rotate_keys(site: Site) -> None:
     site.cluster.ceph("auth get-or-create client.old mon 'allow r'")
-    site.follow("a", "older-clients", "auth_allowed_ciphers")
-    site.follow("a", "rotate-key", "auth rotate")
+    site.follow("a", "keys", "auth_allowed_ciphers")
+    site.follow("a", "keys", "auth rotate mon.")
     site.follow("a", "archive", "umask")
     for name in "abc":
         site.shell(name, f"ceph auth get mon. -o /var/lib/ceph/mon/ceph-{name}/keyring; systemctl restart ceph-mon@{name}")
