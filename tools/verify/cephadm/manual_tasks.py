@@ -65,7 +65,7 @@ def compact_and_convert(site: Site) -> None:
 def upgrade(site: Site) -> None:
     # The command is for a pool that has never held data.
     site.cluster.ceph("osd pool create empty 1")
-    site.follow("a", "upgrade", "force-create-pg", {"POOL-ID": str(site.cluster.query("osd pool stats empty")[0]["pool_id"])})
+    site.follow("a", "../../CHANGELOG", "force-create-pg", {"POOL-ID": str(site.cluster.query("osd pool stats empty")[0]["pool_id"])})
     site.cluster.ceph("osd pool application enable empty rados")
     for name in "abc":
         require(site.cluster.query("mon dump")["min_mon_release"] == 18, f"the release rose before the upgrade of mon.{name}")
