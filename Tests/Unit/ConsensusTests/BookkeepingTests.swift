@@ -77,9 +77,9 @@ import Testing
         leases.noteRenewal(expiring: UTime(seconds: 9), at: .seconds(4))
         leases.noteAcknowledgement(from: 1, stamp: UTime(seconds: 9))
         #expect(!leases.haveAllReplied)
-        #expect(leases.acknowledged == .zero)
+        #expect(leases.acknowledgedUpTo == .zero)
         leases.noteAcknowledgement(from: 2, stamp: UTime(seconds: 9))
         #expect(leases.haveAllReplied)
-        #expect(leases.acknowledged == .seconds(4))
+        #expect(leases.acknowledgedUpTo == .seconds(4))
     }
 }

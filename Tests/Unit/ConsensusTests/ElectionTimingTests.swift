@@ -35,7 +35,7 @@ import Testing
 
     @Test func `an epoch that the store has already is not written again`() throws {
         let script = try ElectionScript(rank: 0)
-        script.elector.persist()
+        script.elector.persistEpoch()
         #expect(script.writes.isEmpty)
     }
 

@@ -86,14 +86,14 @@ import Testing
     @Test func `each acknowledgement counts for the lease that it names, or else for the oldest`() {
         var leases = LeaderLeases(peons: [1])
         leases.noteAcknowledgement(from: 1, stamp: UTime(seconds: 1))
-        #expect(leases.acknowledged == .zero)
+        #expect(leases.acknowledgedUpTo == .zero)
         for second in 1...6 as ClosedRange<UInt32> {
             leases.noteRenewal(expiring: UTime(seconds: second + 10), at: .seconds(second))
         }
         var acknowledged: [Int64] = []
         for stamp in [12, 12, 77, 77, 0, 0] as [UInt32] {
             leases.noteAcknowledgement(from: 1, stamp: UTime(seconds: stamp))
-            acknowledged.append(leases.acknowledged.components.seconds)
+            acknowledged.append(leases.acknowledgedUpTo.components.seconds)
         }
         #expect(acknowledged == [2, 2, 3, 3, 4, 5])
     }

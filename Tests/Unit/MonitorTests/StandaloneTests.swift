@@ -48,7 +48,8 @@ import Testing
         var value = StoreTransaction()
         value.put("kv-test", "key", version: 7)
         try environment.memory.apply(
-            first.paxos.accepting(CephEncoder.encode(value), as: next, pn: first.paxos.acceptedPN))
+            first.paxos.acceptanceTransaction(
+                for: CephEncoder.encode(value), as: next, pn: first.paxos.acceptedPN))
         let second = try TestEnvironment.start(environment)
         #expect(second.paxos.lastCommitted >= next)
         #expect(try environment.memory.version("kv-test", "key") == 7)

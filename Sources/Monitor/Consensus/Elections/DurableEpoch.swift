@@ -17,7 +17,8 @@ final class DurableEpoch: MemberComponent {
     init(member: QuorumMember) { self.member = member }
 
     func load() throws {
-        value = UInt32(truncatingIfNeeded: try environment.store.version(.electionEpoch) ?? 0)
+        let stored = try environment.store.version(.electionEpoch) ?? 0
+        value = UInt32(truncatingIfNeeded: stored)
         submitted = value
     }
 
@@ -30,7 +31,9 @@ final class DurableEpoch: MemberComponent {
     }
 
     private func submitWaiting() {
-        guard unfinishedWrites < Self.mostUnfinishedWrites, let (epoch, done) = waiting.take() else { return }
+        guard unfinishedWrites < Self.mostUnfinishedWrites else { return }
+        guard let next = waiting.take() else { return }
+        let epoch = next.epoch
         unfinishedWrites += 1
         var transaction = StoreTransaction()
         transaction.put(.electionEpoch, version: UInt64(epoch))
@@ -40,7 +43,7 @@ final class DurableEpoch: MemberComponent {
             value = max(value, epoch)
             unfinishedWrites -= 1
             submitWaiting()
-            done()
+            next.done()
         }
     }
 }

@@ -2,10 +2,17 @@ import CephEncoding
 
 /// Moves the monitor into an election, and out of it as leader or peon. The ``Elector`` runs the election itself.
 package final class ElectionCoordinator: MemberComponent {
+    /// How many elections this monitor has called, and how many it has ended as the leader or as a peon.
+    package struct Counts {
+        package var called: UInt64 = 0
+        package var won: UInt64 = 0
+        package var lost: UInt64 = 0
+    }
+
     unowned let member: QuorumMember
     /// Whether a call for an election is waiting for a Paxos write.
     private(set) var isElectionDue = false
-    package private(set) var counts: (called: UInt64, won: UInt64, lost: UInt64) = (0, 0, 0)
+    package private(set) var counts = Counts()
 
     private let elector: Elector
 
@@ -22,7 +29,9 @@ package final class ElectionCoordinator: MemberComponent {
         isElectionDue = true
         paxos.writer.whenIdle { [self] in
             isElectionDue = false
-            guard member.state != .shutdown, member.rank >= 0, !member.isAwayForSlowDisk else { return }
+            guard member.state != .shutdown else { return }
+            // A monitor that is not in the monmap, or that has left the quorum to spare it a slow disk, is no candidate.
+            guard member.rank >= 0, !member.isAwayForSlowDisk else { return }
             environment.log(10, .mon, "start_election")
             member.joinElection()
             counts.called += 1

@@ -49,8 +49,9 @@ extension Elector {
         if message.epoch.isQuorumEpoch || durableEpoch.value >= message.epoch {
             return member.send(message, toRank: peer)
         }
-        persist()
-        outbox.removeAll { $0.message.op == message.op && $0.rank == peer }
+        persistEpoch()
+        // The message replaces an older one of its kind, so that the outbox stays small while the disk hangs.
+        outbox.removeAll { queued in queued.message.op == message.op && queued.rank == peer }
         outbox.append((message, peer))
     }
 

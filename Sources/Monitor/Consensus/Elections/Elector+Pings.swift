@@ -19,17 +19,20 @@ struct PeerPinger {
 extension Elector {
     /// Reads the stored scores. Scores that do not fit this monitor's rank or monmap are discarded.
     func loadTracker() throws {
-        tracker = ConnectionTracker(
-            rank: Int32(clamping: member.rank), halfLife: member.tunables.electorScoreHalfLife)
-        defer { tracker.persistInterval = member.tunables.electorScorePersistInterval }
-        guard let value = try environment.store.value(of: .connectivityScores), value.readableBytes > 0 else {
-            return
-        }
-        let stored = try CephDecoder.decode(
+        let ownRank = Int32(clamping: member.rank)
+        tracker = ConnectionTracker(rank: ownRank, halfLife: member.tunables.electorScoreHalfLife)
+        tracker.persistInterval = member.tunables.electorScorePersistInterval
+        guard var stored = try storedTracker() else { return }
+        guard stored.isClean(rank: ownRank, monitorCount: member.monmap.count) else { return }
+        stored.persistInterval = tracker.persistInterval
+        tracker = stored
+    }
+
+    private func storedTracker() throws -> ConnectionTracker? {
+        guard let value = try environment.store.value(of: .connectivityScores) else { return nil }
+        guard value.readableBytes > 0 else { return nil }
+        return try CephDecoder.decode(
             ConnectionTracker.self, from: value, named: "\(StoreKey.connectivityScores)")
-        if stored.isClean(rank: Int32(clamping: member.rank), monitorCount: member.monmap.count) {
-            tracker = stored
-        }
     }
 
     func decodedTracker(_ bytes: ByteBuffer) -> ConnectionTracker? {
@@ -49,8 +52,9 @@ extension Elector {
         } else {
             tracker.receive(scores)
         }
-        // A report under a removed rank never expires, and aborts ceph-mon 20.2 after a switch back. It can be dropped only
-        // if no monitor runs ceph-mon, which would keep it and compute other totals.
+        // The report of a removed rank never expires. If an operator later replaces this monitor with ceph-mon 20.2, that
+        // report makes it abort. But a ceph-mon peer would keep the report and compute different totals, so the report is
+        // dropped only if all monitors are in the quorum and none of them runs ceph-mon.
         let isWithoutCephMon = member.quorum.count == member.monmap.count && !member.mode.usesLeases
         if isWithoutCephMon { tracker.dropReports(fromRank: member.monmap.count) }
     }
@@ -67,7 +71,10 @@ extension Elector {
     /// keeps its old ranks, but all monitors compute the same totals.
     func removeRanks(of map: MonMap) {
         guard member.isInMonMap else { return }
-        for removed in map.removedRanks.reversed().map(Int32.init(clamping:)) where removed != rank {
+        // A removal shifts all higher ranks down, so the highest rank is removed first.
+        for removedRank in map.removedRanks.reversed() {
+            let removed = Int32(clamping: removedRank)
+            guard removed != rank else { continue }
             _ = tracker.rankRemoved(removed)
         }
     }
@@ -101,7 +108,8 @@ extension Elector {
     private func pingAll() {
         let now = environment.monotonicTime
         for peer in member.monmap.ranks.indices where peer != rank {
-            let silence = now - (pinger.lastReply[peer] ?? now)
+            let lastReply = pinger.lastReply[peer] ?? now
+            let silence = now - lastReply
             if silence > member.tunables.electorPingTimeout {
                 scoreConnection(to: peer, isAlive: false, at: now)
             }
@@ -114,12 +122,15 @@ extension Elector {
 
     /// Counts the time since a connection was last scored as alive, or as dead.
     private func scoreConnection(to peer: Int, isAlive: Bool, at now: Duration) {
-        let seconds = (now - (pinger.lastScored[peer] ?? now)).inSeconds
+        let lastScored = pinger.lastScored[peer] ?? now
+        let seconds = (now - lastScored).inSeconds
         pinger.lastScored[peer] = now
-        let isStoreDue =
-            isAlive
-            ? tracker.reportAlive(Int32(peer), seconds: seconds)
-            : tracker.reportDead(Int32(peer), seconds: seconds)
+        let isStoreDue: Bool
+        if isAlive {
+            isStoreDue = tracker.reportAlive(Int32(peer), seconds: seconds)
+        } else {
+            isStoreDue = tracker.reportDead(Int32(peer), seconds: seconds)
+        }
         if isStoreDue { storeTracker() }
     }
 

@@ -5,13 +5,19 @@ import NIOCore
 
 /// How a monitor responds to a proposal under each election strategy (`ElectionLogic::propose_*_handler`).
 extension Elector {
-    func receivePropose(from sender: Int, epoch peerEpoch: UInt32, _ peerScores: ConnectionTracker?) {
+    /// How often a candidate repeats its proposal to one rival in an epoch.
+    private static let mostRepeatedProposals = 2
+
+    /// Decides whether this monitor defers to the sender of a proposal, competes with it, or ignores it.
+    func weighCandidate(_ sender: Int, epoch peerEpoch: UInt32, scores peerScores: ConnectionTracker?) {
         if strategy == .connectivity {
             return compareConnectivity(from: sender, epoch: peerEpoch, peerScores)
         }
         if peerEpoch < epoch { return answerOldProposal(of: sender) }
         if peerEpoch > epoch { advance(to: peerEpoch) }
-        compareRanks(from: sender, disallowed: strategy == .disallow ? disallowed : [])
+        // The classic strategy ignores the monmap's list of disallowed leaders.
+        let excluded = strategy == .disallow ? disallowed : []
+        compareRanks(from: sender, disallowed: excluded)
     }
 
     /// Handles a proposal from an old epoch. A sender outside a stable quorum has probably just started, and
@@ -36,9 +42,12 @@ extension Elector {
     private func compareRanks(from sender: Int, disallowed: Set<Int>) {
         let mayLead = !disallowed.contains(rank)
         let maySenderLead = !disallowed.contains(sender)
-        let beatsSender = mayLead && (rank < sender || !maySenderLead)
-        if beatsSender { return contest(sender) }
+        if mayLead {
+            let beatsSender = rank < sender || !maySenderLead
+            if beatsSender { return contest(sender) }
+        }
         guard maySenderLead else { return }
+        // This monitor stays with a favorite that beats the sender.
         if let favorite, favorite < sender { return }
         deferTo(sender)
     }
@@ -47,12 +56,16 @@ extension Elector {
     private func contest(_ sender: Int) {
         // A favorite beats this monitor, and therefore the sender too.
         guard favorite == nil else { return }
-        guard isCandidate else { return member.startElection() }
-        rivalProposals[sender, default: 0] += 1
+        if !isCandidate {
+            // The sender learns of the better candidate from this monitor's own proposal.
+            return member.startElection()
+        }
+        let proposalCount = rivalProposalCounts[sender, default: 0] + 1
+        rivalProposalCounts[sender] = proposalCount
         // With `connectivity`, two candidates can each consider themselves the better one. If both kept
-        // repeating their proposals, they would flood the network and elect no leader. So after two repeats
-        // this monitor stops, and defers if the sender has the lower rank.
-        if rivalProposals[sender, default: 0] <= 2 {
+        // repeating their proposals, they would flood the network and elect no leader. So this monitor soon
+        // stops repeating, and then defers if the sender has the lower rank.
+        if proposalCount <= Self.mostRepeatedProposals {
             repeatProposal(to: sender)
         } else if sender < rank, !disallowed.contains(sender) {
             deferTo(sender)
@@ -87,14 +100,10 @@ extension Elector {
     ) {
         // A failed site returns through the leader. While the sites are split, its proposals would only take the
         // tiebreaker away from the surviving site.
-        let map = member.monmap
-        let isTiebreaker = map.name(ofRank: rank) == map.tiebreakerMonitor
-        if isTiebreaker, let name = map.name(ofRank: sender), map.stretchMarkedDownMonitors.contains(name) {
+        if isTiebreaker, let name = nameIfSiteIsMarkedDown(sender) {
             return environment.log(5, .mon, "ignoring proposal from mon.\(name), whose site is marked down")
         }
-        // A monitor that cannot reach the leader would otherwise end the quorum again and again through its peons.
-        let wasLeader = lastWinner == rank
-        if isOutsideStableQuorum(sender), !wasLeader, !wouldVoteOtherwise() {
+        if isFutileProposal(from: sender) {
             return environment.log(
                 5, .mon, "ignoring proposal from rank \(sender), which would not change this monitor's vote")
         }
@@ -114,12 +123,32 @@ extension Elector {
         }
     }
 
+    private var isTiebreaker: Bool { member.monmap.name(ofRank: rank) == member.monmap.tiebreakerMonitor }
+
+    private func nameIfSiteIsMarkedDown(_ peer: Int) -> String? {
+        guard let name = member.monmap.name(ofRank: peer) else { return nil }
+        return member.monmap.stretchMarkedDownMonitors.contains(name) ? name : nil
+    }
+
+    /// Whether a proposal from outside a stable quorum would only lead this peon to the same vote again. Unless peons ignore
+    /// such proposals, a monitor that cannot reach the leader ends the quorum again and again.
+    private func isFutileProposal(from sender: Int) -> Bool {
+        guard isOutsideStableQuorum(sender) else { return false }
+        // A sender that reaches the leader can join its quorum.
+        let wasLeader = lastWinner == rank
+        if wasLeader { return false }
+        return !wouldVoteOtherwise()
+    }
+
     private func considerSwitching(from favorite: Int, to sender: Int, _ peerScores: ConnectionTracker?) {
+        // This monitor judges by the scores that it had when the election began.
         guard outscores(sender, favorite, in: stableTracker) else { return }
         // The favorite's own scores must also favor the sender. Otherwise votes could form a cycle.
-        if outscores(sender, favorite, in: favoriteTracker ?? stableTracker) {
+        let scoresOfFavorite = favoriteTracker ?? stableTracker
+        if outscores(sender, favorite, in: scoresOfFavorite) {
             deferTo(sender, whoseScoresAre: peerScores)
         } else if outscores(sender, favorite, in: tracker) {
+            // The current scores side with the sender too, so the favorite's are outdated. A new election replaces them.
             environment.log(5, .mon, "scores disagree between \(favorite) and \(sender), new election")
             member.startElection()
         }
@@ -137,21 +166,33 @@ extension Elector {
         // A missed heartbeat starts an election before the pings have noticed the fault. That election may therefore have
         // chosen a leader that cannot reach everybody, and only the current scores can correct it.
         let scores = member.mode == .heartbeats ? tracker : stableTracker
-        var best = (rank: 0, score: 0.0)
+        var bestRank = 0
+        var bestScore = 0.0
         for peer in member.monmap.ranks.indices {
-            let score = score(of: peer, in: scores)
-            if score > best.score { best = (peer, score) }
+            let peerScore = score(of: peer, in: scores)
+            if peerScore > bestScore {
+                bestRank = peer
+                bestScore = peerScore
+            }
         }
-        let advantage = best.score - score(of: lastVotedFor, in: scores)
-        return best.rank != lastVotedFor && advantage >= member.tunables.electorIgnoreProposeMargin
+        guard bestRank != lastVotedFor else { return false }
+        let advantage = bestScore - score(of: lastVotedFor, in: scores)
+        return advantage >= member.tunables.electorIgnoreProposeMargin
     }
 
     /// Whether `sender` can have won, as far as this monitor knows (`victory_makes_sense`).
     func isPlausible(victoryOf sender: Int) -> Bool {
         switch strategy {
-        case .disallow: !disallowed.contains(sender) && (sender < rank || disallowed.contains(rank))
-        case .connectivity: !disallowed.contains(sender)
-        default: sender < rank
+        case .disallow:
+            guard !disallowed.contains(sender) else { return false }
+            // A higher rank can beat this monitor only if this monitor may not lead.
+            return sender < rank || disallowed.contains(rank)
+        case .connectivity:
+            // The voters' scores may differ from this monitor's, so any monitor that may lead can have won.
+            return !disallowed.contains(sender)
+        default:
+            // Under the classic strategy, the lowest rank wins.
+            return sender < rank
         }
     }
 }

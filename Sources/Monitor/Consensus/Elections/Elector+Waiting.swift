@@ -4,7 +4,7 @@
 /// which the others wait longer for it (``PeerBackoff``).
 extension Elector {
     /// Votes or declares victory, now or when the wait is over. Called whenever an input of that decision changes.
-    func decide() {
+    func voteOrWinWhenDue() {
         guard member.state == .electing, isEpochDurable else { return }
         if isCandidate {
             declareVictoryWhenDue()
@@ -17,26 +17,30 @@ extension Elector {
     private func declareVictoryWhenDue() {
         let now = environment.monotonicTime
         let missing = ranksWithoutVote.filter(isWorthWaitingFor)
-        let backoffEnd = expectMessages(from: missing) ?? now
+        // The wait for each missing vote is timed from the start, even while there is no majority yet.
+        let backoffEnd = startTiming(missing) ?? now
         guard hasMajority else { return }
         // With Ceph's timeouts, only the election timeout ends the wait for a missing vote.
         guard missing.isEmpty || hasShortTimeouts else { return }
         // The other disks and links may be as slow as those of the majority.
         let timeSoFar = now - waitingSince
         let delay = max(member.tunables.voteDelay, timeSoFar)
-        wait(for: missing, until: max(backoffEnd, now + delay), then: declareVictory)
+        let deadline = max(backoffEnd, now + delay)
+        wait(for: missing, until: deadline, then: declareVictory)
     }
 
     /// Waits a little for the proposals of better candidates, because a vote cannot be changed within its epoch.
     private func voteWhenDue(for favorite: Int) {
         let now = environment.monotonicTime
-        let betterRanks = member.monmap.ranks.indices.filter { $0 != rank && isBetter($0, than: favorite) }
+        let otherRanks = member.monmap.ranks.indices.filter { $0 != rank }
+        let betterRanks = otherRanks.filter { isBetter($0, than: favorite) }
         let rivals = betterRanks.filter(isWorthWaitingFor)
-        let backoffEnd = expectMessages(from: rivals) ?? now
+        let backoffEnd = startTiming(rivals) ?? now
         let wanted = max(backoffEnd, now + member.tunables.voteDelay)
-        // The vote must arrive before the candidate's timeout, which began before this monitor's sync. The last quarter
-        // of that timeout is left for the network.
-        let timeoutBegan = waitingSince - environment.diskActivity.latestSync
+        // The vote must arrive before the candidate's timeout. That timeout was already running while this monitor synced
+        // the epoch. Its last quarter is left for the network.
+        let syncDuration = environment.diskActivity.latestSync
+        let timeoutBegan = waitingSince - syncDuration
         let latest = timeoutBegan + member.tunables.electionTimeout * 3 / 4
         wait(for: rivals, until: min(wanted, latest), then: vote)
     }
@@ -58,7 +62,14 @@ extension Elector {
     }
 
     /// Begins to time the peers' delays, and returns when the longest of their backoffs ends; nil without peers.
-    private func expectMessages(from ranks: [Int]) -> Duration? { ranks.map(peers.expect).max() }
+    private func startTiming(_ ranks: [Int]) -> Duration? {
+        var backoffEnds: [Duration] = []
+        for rank in ranks {
+            let backoffEnd = peers.expect(rank)
+            backoffEnds.append(backoffEnd)
+        }
+        return backoffEnds.max()
+    }
 
     /// Runs `action` at the deadline, and gives up on `ranks`. Runs it at once if there is no rank to wait for.
     private func wait(for ranks: [Int], until deadline: Duration, then action: @escaping () -> Void) {
@@ -73,8 +84,11 @@ extension Elector {
     /// The monotonic time by which the leases of all monitors that have not voted have expired.
     var leasesEnd: Duration {
         let missing = ranksWithoutVote
-        // A voter's lease promise matters unless the voter knows that none of the missing monitors holds such a lease.
-        let boundVoters = voters.values.filter { !$0.terms.released.isSuperset(of: missing) }
+        // A voter's lease promise matters only if a missing monitor may hold a lease that depends on that voter.
+        let boundVoters = voters.values.filter { voter in
+            let possibleHolders = Set(missing).subtracting(voter.terms.released)
+            return !possibleHolders.isEmpty
+        }
         let promiseEnds = boundVoters.map { $0.arrival + $0.terms.promise }
         return promiseEnds.max() ?? .zero
     }

@@ -33,7 +33,7 @@ package final class Elector {
     /// Whether this monitor is a candidate in the current epoch.
     private(set) var isCandidate = false
     /// How many proposals of each other candidate this monitor has answered with its own.
-    var rivalProposals: [Int: Int] = [:]
+    var rivalProposalCounts: [Int: Int] = [:]
     /// The best candidate so far. This monitor defers to it, and votes for it unless a better one proposes first.
     private(set) var favorite: Int?
     /// The candidate that has this monitor's vote in this epoch.
@@ -110,13 +110,13 @@ package final class Elector {
         else { return }
         environment.log(10, .mon, "election: epoch \(newEpoch) follows \(epoch)")
         epoch = newEpoch
-        // An odd epoch is written when this monitor proposes or votes in it.
-        if epoch.isQuorumEpoch { persist() }
+        // An even epoch is written at once. An odd one is written only when this monitor proposes or votes in it.
+        if epoch.isQuorumEpoch { persistEpoch() }
         tracker.advance(toEpoch: newEpoch)
         isCandidate = false
         favorite = nil
         votedFor = nil
-        rivalProposals = [:]
+        rivalProposalCounts = [:]
         voters = [:]
         waitTimer.cancel()
         // Only unsent proposals stay useful: if the later election is over already, they show its quorum that this monitor
@@ -128,19 +128,23 @@ package final class Elector {
     }
 
     /// Writes the epoch, and then sends the messages that have waited for it.
-    func persist() {
-        durableEpoch.write(epoch) { [self, written = epoch] in
+    func persistEpoch() {
+        let writtenEpoch = epoch
+        durableEpoch.write(writtenEpoch) { [self] in
             flushOutbox()
-            if epoch == written, hasCandidate { startWaiting() }
+            // The election's timers start once its epoch is durable. If a later epoch has begun during the write, they
+            // wait for the write of that epoch.
+            if epoch == writtenEpoch, hasCandidate { startWaiting() }
         }
     }
 
     /// Enters a new epoch as the only monitor. As in Ceph, that epoch is odd (`declare_standalone_victory`).
     func advanceEpochAlone() {
         leaveUnfinishedEpoch()
-        epoch &+= 1
-        if epoch.isQuorumEpoch { epoch &+= 1 }
-        persist()
+        // The new epoch is the next odd number.
+        let step: UInt32 = epoch.isQuorumEpoch ? 1 : 2
+        epoch &+= step
+        persistEpoch()
     }
 
     // MARK: Proposing
@@ -152,9 +156,11 @@ package final class Elector {
         }
         leaveUnfinishedEpoch()
         // Only the very first epoch is odd at this point.
-        advance(to: epoch.isElectingEpoch ? epoch : epoch + 1)
+        let electingEpoch = epoch.isElectingEpoch ? epoch : epoch + 1
+        advance(to: electingEpoch)
+        // A violated invariant in that step shuts the monitor down.
         guard member.state != .shutdown else { return }
-        persist()
+        persistEpoch()
         voters = [rank: ownVote]
         favoriteTracker = nil
         stableTracker = tracker
@@ -169,10 +175,13 @@ package final class Elector {
 
     /// Resends this monitor's proposal to a rival that may have ignored it while still probing.
     func repeatProposal(to peer: Int) {
-        if isCandidate, voters[peer] == nil { send(message(.propose), to: peer) }
+        guard isCandidate else { return }
+        let hasPeerVoted = voters[peer] != nil
+        if !hasPeerVoted { send(message(.propose), to: peer) }
     }
 
-    /// Makes a better candidate the favorite. The vote follows once ``decide()`` has waited for still better ones (`defer`).
+    /// Makes a better candidate the favorite (`defer`). The vote follows once ``voteOrWinWhenDue()`` has waited for still
+    /// better ones.
     func deferTo(_ candidate: Int) {
         // A vote cannot be changed, so another candidate needs a new epoch.
         if let votedFor, votedFor != candidate { return member.startElection() }
@@ -180,7 +189,7 @@ package final class Elector {
         isCandidate = false
         voters = [:]
         favorite = candidate
-        persist()
+        persistEpoch()
         if votedFor == candidate {
             // The candidate has repeated its proposal, so it may have missed the vote.
             vote()
@@ -223,13 +232,13 @@ package final class Elector {
     }
 
     /// Restarts the election's timers. As in Ceph, they run from the moment at which the epoch is on disk, so
-    /// ``persist()`` calls this again.
+    /// ``persistEpoch()`` calls this again.
     private func startWaiting() {
         cancelTimers()
         guard isEpochDurable else { return }
         waitingSince = environment.monotonicTime
         startTimeout()
-        decide()
+        voteOrWinWhenDue()
     }
 
     private func startTimeout() {
@@ -260,15 +269,26 @@ package final class Elector {
     /// Handles an election message (`Elector::dispatch`).
     /// - Parameter features: the features of the sender's connection.
     func handle(_ message: MMonElection, from sender: Int, features: CephFeatures) {
-        guard isParticipating, message.fsid == member.monmap.fsid, sender != rank, rank >= 0 else { return }
+        guard isParticipating else { return }
+        guard message.fsid == member.monmap.fsid else { return }
+        // A monitor that is not in the monmap has no rank, and therefore no vote.
+        guard rank >= 0 else { return }
+        guard sender != rank else { return }
         environment.log(10, .mon, "election: \(message.op) from rank \(sender) in epoch \(message.epoch)")
         peers.heard(from: sender)
-        if let map = newerMonMap(in: message) { return bootstrap(with: map) }
+        if let map = newerMonMap(in: message) {
+            return adoptMapAndBootstrap(map)
+        }
         noteContact(with: sender, scores: message.scoring, isCandidate: message.op == .propose)
+        if message.op == .ack, isLate(message, from: sender) {
+            return member.startElection()
+        }
+        // Of the other messages from old epochs, only a proposal matters: its sender may want to join the quorum.
+        if message.epoch < epoch, message.op != .propose {
+            return environment.log(5, .mon, "old epoch, dropping")
+        }
         switch message.op {
         case .propose: handlePropose(message, from: sender, features)
-        case .ack where isLate(message, from: sender): member.startElection()
-        case _ where message.epoch < epoch: environment.log(5, .mon, "old epoch, dropping")
         case .ack: handleAck(message, from: sender, features)
         case .victory: handleVictory(message, from: sender)
         case .nak: handleNak(message)
@@ -280,7 +300,9 @@ package final class Elector {
     private func isLate(_ vote: MMonElection, from sender: Int) -> Bool {
         guard member.isLeader, member.mode == .heartbeats else { return false }
         let isForLastElection = vote.epoch == epoch &- 1
-        let electionTime = member.quorumState.since - waitingSince
+        // This monitor has won, so it began to wait when it sent its proposal.
+        let proposedAt = waitingSince
+        let electionTime = member.quorumState.since - proposedAt
         let hasEndedEarly = electionTime < member.tunables.electionTimeout
         return isForLastElection && hasEndedEarly && !member.quorum.contains(sender)
     }
@@ -293,7 +315,7 @@ package final class Elector {
     }
 
     /// Replaces the monmap and probes again, because ranks and majorities may have changed. Ignores another cluster's map.
-    private func bootstrap(with map: MonMap) {
+    private func adoptMapAndBootstrap(_ map: MonMap) {
         guard map.fsid == member.monmap.fsid else { return }
         environment.log(0, .mon, "a peer has newer monmap epoch \(map.epoch), bootstrapping with it")
         cancelTimers()
@@ -304,9 +326,10 @@ package final class Elector {
     /// Whether the sender has the features and the release that the cluster requires.
     private func meetsRequirements(_ message: MMonElection, _ features: CephFeatures) -> Bool {
         // The release needs its own check: a new cluster's monmap has its release before it has that release's features.
-        message.monRelease >= member.monmap.minMonRelease
-            && member.featureRequirements.connections.isSubset(of: features)
-            && member.monmap.requiredFeatures.isSubset(of: message.monFeatures)
+        let hasRelease = message.monRelease >= member.monmap.minMonRelease
+        let hasConnectionFeatures = member.featureRequirements.connections.isSubset(of: features)
+        let hasMonFeatures = member.monmap.requiredFeatures.isSubset(of: message.monFeatures)
+        return hasRelease && hasConnectionFeatures && hasMonFeatures
     }
 
     private func handlePropose(_ message: MMonElection, from sender: Int, _ features: CephFeatures) {
@@ -315,7 +338,8 @@ package final class Elector {
             environment.log(5, .mon, "rank \(sender) lacks required features, nak")
             return sendNak(to: sender)
         }
-        receivePropose(from: sender, epoch: message.epoch, decodedTracker(message.sharing))
+        let senderScores = decodedTracker(message.sharing)
+        weighCandidate(sender, epoch: message.epoch, scores: senderScores)
     }
 
     private func handleAck(_ message: MMonElection, from sender: Int, _ features: CephFeatures) {
@@ -333,15 +357,18 @@ package final class Elector {
                 5, .mon, "ignoring vote from rank \(sender), which lacks required features")
         }
         voters[sender] = voter(of: message, features)
-        decide()
+        voteOrWinWhenDue()
     }
 
     private func handleVictory(_ message: MMonElection, from sender: Int) {
         guard message.epoch.isQuorumEpoch else { return }
         lastWinner = sender
         lastVotedFor = votedFor
+        // This monitor follows no winner that it should have beaten, or that may not lead.
+        guard isPlausible(victoryOf: sender) else { return member.startElection() }
+        // A monitor that was left out of the quorum needs another election to join it.
         let isMember = message.quorum.contains(Int32(clamping: rank))
-        guard isPlausible(victoryOf: sender), isMember else { return member.startElection() }
+        guard isMember else { return member.startElection() }
         let hasMissedElection = message.epoch != epoch &+ 1
         advance(to: message.epoch)
         // A monitor that missed the election must not join the resulting quorum, so it calls a new one.
@@ -373,16 +400,17 @@ package final class Elector {
         favorite = nil
         favoriteTracker = nil
         stableTracker = tracker
-        // The next epoch forgets the votes, so these two come first.
+        // Entering the next epoch clears `voters`, from which `leasesEnd` is computed too. Both are therefore read first.
         let votes = voters
         let noCommitBefore = leasesEnd
         cancelTimers()
         advance(to: epoch &+ 1)
         let terms = QuorumTerms(
             of: votes.values, at: member.monmap.level, required: member.monmap.requiredFeatures)
+        let metadata = votes.mapValues { DaemonMetadata($0.metadata) }
         let outcome = ElectionOutcome(
-            leader: rank, quorum: Set(votes.keys), terms: terms,
-            metadata: votes.mapValues { DaemonMetadata($0.metadata) }, noCommitBefore: noCommitBefore)
+            leader: rank, quorum: Set(votes.keys), terms: terms, metadata: metadata,
+            noCommitBefore: noCommitBefore)
         announceVictory(outcome)
         member.finishElection(outcome)
     }
@@ -395,6 +423,7 @@ package final class Elector {
             victory.monFeatures = outcome.terms.monFeatures
             victory.monRelease = outcome.terms.release
             if !member.program.isCephMon { PeerCodec.add(outcome.terms.mode, toVictory: &victory) }
+            // Ceph uses this field for a different payload in each kind of message. A victory carries the leader's commands.
             victory.sharing = member.delegate.encodedCommandDescriptions
             send(victory, to: peer)
         }

@@ -17,7 +17,8 @@ package struct Voter {
     /// The version of the newer Ceph on the voter's host, such as `[20, 2, 4]`; empty if there is none.
     fileprivate var installedVersion: [Int] {
         guard let text = metadata[MonitorProgram.upgradeKey] else { return [] }
-        return text.split { !$0.isNumber }.compactMap { Int($0) }
+        let numbers = text.split { character in !character.isNumber }
+        return numbers.compactMap { digits in Int(digits) }
     }
 }
 
@@ -58,19 +59,24 @@ package struct QuorumTerms {
     ///   - required: the features that the monmap requires already.
     package init(of voters: some Collection<Voter>, at current: CephRelease, required: MonFeatures = []) {
         let cephMons = voters.filter { !$0.supportsEveryRelease }
+        // The vote of a ceph-mon already shows which Ceph the operator has chosen. The installed versions count only
+        // without one.
         let installedVersions = cephMons.isEmpty ? voters.map(\.installedVersion) : []
 
         // A host without a newer Ceph keeps the cluster at its current release.
         let installedReleases = installedVersions.map { max(CephRelease(ofVersion: $0), current) }
-        release = (voters.map(\.release) + installedReleases).reduce(.newest, min)
-        newestRelease = cephMons.map(\.release).reduce(.newest, min)
+        let allowedReleases = voters.map(\.release) + installedReleases
+        release = Self.oldest(of: allowedReleases)
+        newestRelease = Self.oldest(of: cephMons.map(\.release))
 
         let featuresOfRelease = CephFeatures.all(of: max(release, .pacific))
         features = voters.reduce(featuresOfRelease) { $0.intersection($1.features) }
 
         var offered = MonFeatures.supported(by: release).union(required)
-        // Ceph backports features, so its monitors may have more than their release implies.
-        if !cephMons.isEmpty || release >= .squid { offered.formUnion(.cephxAES256K) }
+        // Ceph has backported this feature to point releases from Squid on. A ceph-mon's own vote, below, tells whether it
+        // has the feature.
+        let mayHaveBackport = !cephMons.isEmpty || release >= .squid
+        if mayHaveBackport { offered.formUnion(.cephxAES256K) }
         monFeatures = cephMons.reduce(offered) { $0.intersection($1.monFeatures) }
 
         // A feature that came with a point release is adopted only once every host has that point release.
@@ -84,6 +90,9 @@ package struct QuorumTerms {
         mode = voters.map(\.terms.mode).min() ?? .leases
         canExtendBlocklist = voters.allSatisfy { $0.metadata[MonitorProgram.blocklistExtensionKey] != nil }
     }
+
+    /// The oldest of the releases, and at most the newest one that swift-ceph-mon supports.
+    private static func oldest(of releases: [CephRelease]) -> CephRelease { releases.reduce(.newest, min) }
 
     /// The monmap with the release and the features that it adopts when all its monitors are in this quorum.
     package func raising(_ map: MonMap) -> MonMap {

@@ -19,7 +19,8 @@ package struct ReleaseLimit: Equatable, Sendable {
         let installed = min(CephRelease(ofVersion: version), .newest)
         release = max(map.level, installed)
         let ofFirstVersion = MonFeatures.supported(by: release).subtracting(.ofPointReleases)
-        features = ofFirstVersion.union(.backported(to: version)).union(map.requiredFeatures)
+        let ofInstalledVersion = ofFirstVersion.union(.backported(to: version))
+        features = ofInstalledVersion.union(map.requiredFeatures)
     }
 }
 

@@ -35,11 +35,15 @@ package struct CommittedChanges {
                 prefixes.insert(prefix)
             }
             if prefix == StorePrefix.health { noteHealth(operation) }
-            guard hasCounters, case .put(let key, let value) = operation, Self.counterKeys.contains(key.key)
-            else { continue }
-            counters[key] = try CephDecoder.decode(
-                UInt64.self, from: value, named: "\(key.prefix)/\(key.key)")
+            if hasCounters { try noteCounter(operation) }
         }
+    }
+
+    private mutating func noteCounter(_ operation: StoreTransaction.Operation) throws {
+        guard case .put(let key, let value) = operation else { return }
+        let name = key.key
+        guard Self.counterKeys.contains(name) else { return }
+        counters[key] = try CephDecoder.decode(UInt64.self, from: value, named: "\(key.prefix)/\(name)")
     }
 
     private mutating func noteHealth(_ operation: StoreTransaction.Operation) {

@@ -13,20 +13,26 @@ import CephMessages
 extension Paxos {
     /// Whether this monitor holds a lease. In a quorum that confirms reads, whether it has every commit of that quorum.
     var isLeaseValid: Bool {
-        let member = member
         let needsLease = member.mode.usesLeases && member.quorum.count > 1
-        // A peon is active only while it has no accepted value that the leader may have committed.
-        guard needsLease else { return member.isLeader || isActive }
+        if !needsLease {
+            // The leader makes every commit itself. A peon is active only while it has no accepted value that the
+            // leader may have committed.
+            return member.isLeader || isActive
+        }
         let now = environment.monotonicTime
-        if member.isLeader { return now < leaderLeases.acknowledged + member.tunables.lease }
+        if member.isLeader {
+            let leaseEnd = leaderLeases.acknowledgedUpTo + member.tunables.lease
+            return now < leaseEnd
+        }
         return peonLease.isValid(at: now, wallClock: environment.now)
     }
 
     /// Records that leases may depend on the message that this monitor is sending.
     func extendLeasePromise() {
         guard member.mode.usesLeases else { return }
-        // If the leader and another peon are cut off together, the leader may renew that peon's lease for one more
-        // period. The rest can elect a new leader only if a majority remains without those two.
+        // This peon's reply lets the leader serve reads for one period. Suppose that the leader and another peon are
+        // then cut off together. At the end of that period, the leader can still give the other peon a lease for a
+        // second period. That matters only if the remaining monitors are a majority, and can elect a new leader.
         let canMajoritySpareTwo = member.monmap.count - member.monmap.majority >= 2
         let periods = member.isPeon && canMajoritySpareTwo ? 2 : 1
         leasePromise.extend(until: environment.monotonicTime + member.tunables.lease * periods)
@@ -35,14 +41,18 @@ extension Paxos {
     /// How much longer leases that depend on this monitor may remain valid, and the ranks that hold no such lease.
     var remainingPromise: (time: Duration, released: Set<Int>) {
         // No lease depends on a monitor that has never followed a leader, as in a new cluster.
-        if acceptedPN == 0, lastCommitted == 0 { return (.zero, Set(member.monmap.ranks.indices)) }
+        if acceptedPN == 0, lastCommitted == 0 {
+            let allRanks = Set(member.monmap.ranks.indices)
+            return (time: .zero, released: allRanks)
+        }
         let timeByRank = member.monmap.ranks.map { name in
             if name == member.name { return Duration.zero }
             return leasePromise.remaining(
                 for: name, at: environment.monotonicTime, monLease: member.tunables.lease)
         }
         let released = timeByRank.indices.filter { timeByRank[$0] == .zero }
-        return (timeByRank.max() ?? .zero, Set(released))
+        let longest = timeByRank.max() ?? .zero
+        return (time: longest, released: Set(released))
     }
 
     /// Discards all leases, for an election or a new term. The lease promise remains.
@@ -60,14 +70,15 @@ extension Paxos {
         let now = environment.monotonicTime
         let tunables = member.tunables
         // A silent peon limits the leases of the others, because its lease promise covers at most two periods.
-        let latestEnd = leaderLeases.acknowledged + tunables.lease * 2
+        let latestEnd = leaderLeases.acknowledgedUpTo + tunables.lease * 2
         let duration = min(tunables.lease, latestEnd - now)
         var lease = message(.lease)
         lease.leaseTimestamp = lease.sentTimestamp.advanced(by: duration)
         leaderLeases.noteRenewal(expiring: lease.leaseTimestamp, at: now)
         extendLeasePromise()
         for peon in member.quorumPeers { member.send(lease, toRank: peon) }
-        reads.repeatRound()
+        // Confirmations of reads have no timer for lost messages, so they are requested again with each lease.
+        reads.repeatConfirmationRequests()
         if !timers.leaseAck.isRunning {
             timers.leaseAck.start(after: tunables.leaseAckTimeout) { [self] in leaseAckTimedOut() }
         }
@@ -109,7 +120,8 @@ extension Paxos {
         }
         resetLeaseTimeout()
         acknowledge(message, to: rank)
-        reads.repeatRound()
+        // As on the leader, each lease is the occasion to repeat requests that may have been lost.
+        reads.repeatConfirmationRequests()
         // A peon that has accepted a value takes no lease, because that value may be committed by now.
         guard state != .updating else { return }
         state = .active

@@ -13,14 +13,16 @@ extension Paxos {
         resetLeaseTimeout()
     }
 
-    /// Handles the messages that arrived during a write. Requests that one message wakes are served before
-    /// the next message: a busy leader sends a lease and the `begin` that revokes it back to back.
+    /// Handles the messages that arrived during a write, one at a time.
     func handleHeldMessages() {
         guard !writer.isBusy, !heldMessages.isEmpty else { return }
-        handle(heldMessages.removeFirst(), from: member.leader)
+        let oldest = heldMessages.removeFirst()
+        handle(oldest, from: member.leader)
         handleHeldMessagesAfterRequests()
     }
 
+    /// Lets the clients' requests that the last message has woken run before the next message. A busy leader sends a lease
+    /// and the `begin` that revokes it back to back, so those requests would otherwise never find a valid lease.
     private func handleHeldMessagesAfterRequests() {
         guard !heldMessages.isEmpty else { return }
         member.delegate.atEndOfTurn(.follow) { [self] in handleHeldMessages() }
@@ -36,7 +38,8 @@ extension Paxos {
             return environment.log(10, .paxos, "ignoring begin for a version other than the next")
         }
         let version = lastCommitted + 1
-        // A higher proposal number means that this peon has missed the leader's `collect`.
+        // A higher proposal number means that this peon has missed the leader's `collect`. It cannot accept then, nor if the
+        // message lacks the value. A new election brings it back in step with the leader.
         guard message.pn == acceptedPN, let value = message.values[version] else {
             environment.log(0, .paxos, "begin is out of order: pn \(message.pn), lc \(message.lastCommitted)")
             return member.bootstrap()
@@ -59,7 +62,7 @@ extension Paxos {
 
     /// Writes the round's value durably, and only then tells the leader that it is accepted.
     private func storeAndAccept(_ begin: MMonPaxos, as version: UInt64, from rank: Int) {
-        let transaction = accepting(round.value, as: version, pn: begin.pn)
+        let transaction = acceptanceTransaction(for: round.value, as: version, pn: begin.pn)
         counters.begins += 1
         counters.begun.add(transaction)
         let started = environment.monotonicTime
@@ -89,9 +92,13 @@ extension Paxos {
     /// Applies the values that the leader has committed (`handle_commit`).
     func handleCommit(_ message: MMonPaxos) {
         counters.commits += 1
-        storeCommitted(in: message) { [self] isNew in
-            guard isNew else { return handleHeldMessages() }
+        storeCommitted(in: message) { [self] hasLearnedValues in
+            guard hasLearnedValues else {
+                // No request was woken, so the next message need not wait.
+                return handleHeldMessages()
+            }
             guard refreshOrLeaveQuorum() else { return }
+            // A commit ends a round. A peon that is catching up stays in recovery, because an uncommitted value may follow.
             if state == .updating {
                 state = .active
                 resetLeaseTimeout()
@@ -110,15 +117,20 @@ extension Paxos {
 
     /// Whether this peon has already stored the value, by accepting it in the current round.
     private func hasAccepted(_ value: ByteBuffer, as version: UInt64) -> Bool {
-        member.isPeon && state == .updating && version == lastCommitted + 1 && value == round.value
+        guard member.isPeon, state == .updating else { return false }
+        return version == lastCommitted + 1 && value == round.value
     }
 
     /// Stores and applies the committed values of a message that this monitor lacks (`store_state`). A peon learns them
     /// from `commit`, and a recovering leader from `last`.
     /// - Parameter done: called with whether any value was new.
     func storeCommitted(in message: MMonPaxos, _ done: @escaping (Bool) -> Void) {
-        // A value above the sender's `lastCommitted` is only accepted.
-        let missing = message.values.filter { $0.key > lastCommitted && $0.key <= message.lastCommitted }
+        let missing = message.values.filter { version, _ in
+            let isMissingHere = version > lastCommitted
+            // A value above the sender's `lastCommitted` is only accepted.
+            let isCommitted = version <= message.lastCommitted
+            return isMissingHere && isCommitted
+        }
         guard let first = missing.first else { return done(false) }
         let newLast = lastCommitted + UInt64(missing.count)
         let followsWithoutGap = first.key == lastCommitted + 1 && missing.last?.key == newLast
@@ -128,7 +140,8 @@ extension Paxos {
             return done(false)
         }
         var transaction = StoreTransaction()
-        var committing = CommittedChanges()
+        var changesForServices = CommittedChanges()
+        // A value that this peon has accepted is in the log already, and is not written twice.
         for (version, value) in missing where !hasAccepted(value, as: version) {
             transaction.put(StorePrefix.paxos, version, value)
         }
@@ -136,9 +149,9 @@ extension Paxos {
         do {
             for (version, value) in missing {
                 guard value.readableBytes > 0 else { throw MonitorStartError("paxos/\(version) is empty") }
-                let change = try member.changes(of: value)
-                try committing.note(change, countersOf: member.prefixesWithCounters)
-                transaction.append(change)
+                let operations = try member.changes(of: value)
+                try changesForServices.note(operations, countersOf: member.prefixesWithCounters)
+                transaction.append(operations)
             }
         } catch {
             // The quorum has committed the value and would resend it forever. If this monitor exits, the
@@ -157,9 +170,9 @@ extension Paxos {
         // The leader's store alone must hold every commit, including the values that it learns in recovery.
         let mustSync = member.isLeader
         hasUnsyncedCommit = !mustSync
-        writer.write(transaction, sync: mustSync) { [self, committing] in
+        writer.write(transaction, sync: mustSync) { [self, changesForServices] in
             counters.storeLatency.add(environment.monotonicTime - started)
-            noteCommitted(newLast, committing)
+            noteCommitted(newLast, changesForServices)
             done(true)
         }
     }

@@ -16,6 +16,7 @@ extension Paxos {
     package func triggerPropose() {
         guard mayBeginRound, !proposals.isEmpty, member.isLeader else { return }
         member.delegate.atEndOfTurn(.propose) { [self] in
+            // The rest of the turn may have begun a round, or ended the quorum.
             if mayBeginRound, !proposals.isEmpty { proposePending() }
         }
     }
@@ -35,8 +36,9 @@ extension Paxos {
             member.require(
                 isActive, "a round begins only after the previous round has ended", "Paxos is \(state)")
         else { return }
-        if let pause = pace.pause(at: environment.monotonicTime) {
-            return timers.pace.start(after: pause) { [self] in triggerPropose() }
+        if let pause = pace.remainingPause(at: environment.monotonicTime) {
+            timers.pace.start(after: pause) { [self] in triggerPropose() }
+            return
         }
         let changes = proposals.takeForRound()
         var encoder = CephEncoder(capacity: Int(clamping: changes.byteCount))
@@ -50,6 +52,7 @@ extension Paxos {
     func begin(_ value: ByteBuffer, madeOf changes: StoreTransaction? = nil) {
         let now = environment.monotonicTime
         if lastCommitted == 0 {
+            // The very first value also records where the log begins, so `changes` no longer matches it.
             round = PaxosRound(proposing: markedAsFirst(value), madeOf: nil, at: now)
         } else {
             round = PaxosRound(proposing: value, madeOf: changes, at: now)
@@ -62,16 +65,20 @@ extension Paxos {
                 version > lastCommitted, "a new value has a new version",
                 "version \(version) would be proposed, and \(lastCommitted) is committed")
         else { return }
-        let transaction = accepting(round.value, as: version, pn: acceptedPN)
+        let transaction = acceptanceTransaction(for: round.value, as: version, pn: acceptedPN)
         counters.begins += 1
         counters.begun.add(transaction)
         environment.log(10, .paxos, "begin for \(version) \(value.readableBytes) bytes")
-        if member.quorum.count == 1 { return commit(version, unwrittenAcceptance: transaction) }
+        if member.quorum.count == 1 {
+            // No other member has to accept, so the acceptance and the commit share one write.
+            commit(version, unwrittenAcceptance: transaction)
+            return
+        }
         for peer in member.quorumPeers {
-            var message = message(.begin)
-            message.values[version] = round.value
-            message.pn = acceptedPN
-            member.send(message, toRank: peer)
+            var proposal = message(.begin)
+            proposal.values[version] = round.value
+            proposal.pn = acceptedPN
+            member.send(proposal, toRank: peer)
         }
         // During a round, the accept timeout watches the peons.
         timers.leaseAck.cancel()
@@ -100,7 +107,7 @@ extension Paxos {
     }
 
     /// The transaction with which a member accepts a value.
-    func accepting(_ value: ByteBuffer, as version: UInt64, pn: UInt64) -> StoreTransaction {
+    func acceptanceTransaction(for value: ByteBuffer, as version: UInt64, pn: UInt64) -> StoreTransaction {
         var transaction = StoreTransaction()
         transaction.put(StorePrefix.paxos, version, value)
         transaction.put(.pendingVersion, version: version)
@@ -114,7 +121,9 @@ extension Paxos {
         guard message.pn == acceptedPN else {
             return environment.log(10, .paxos, "ignoring accept with old pn \(message.pn)")
         }
-        guard message.lastCommitted == lastCommitted, member.quorum.contains(rank) else { return }
+        // An acceptance names no version. It is for the version after its sender's last commit.
+        guard message.lastCommitted == lastCommitted else { return }
+        guard member.quorum.contains(rank) else { return }
         let isNew = round.addAcceptance(of: rank)
         if isNew { commitIfAccepted() }
     }
@@ -130,6 +139,7 @@ extension Paxos {
         }
         guard requireSafeCommit(at: now) else { return }
         timers.accept.cancel()
+        // An acceptance extends a peon's lease promise, just as the acknowledgement of a lease does.
         leaderLeases.noteAcceptance(ofValueSent: round.started)
         commit(lastCommitted + 1)
     }
@@ -156,37 +166,40 @@ extension Paxos {
     private func commit(_ version: UInt64, unwrittenAcceptance: StoreTransaction = StoreTransaction()) {
         var transaction = unwrittenAcceptance
         transaction.put(.lastCommitted(StorePrefix.paxos), version: version)
-        var committing = CommittedChanges()
+        var changesForServices = CommittedChanges()
         do {
-            let change = try takeChangesOfRound()
-            try committing.note(change, countersOf: member.prefixesWithCounters)
-            transaction.append(change)
+            let operations = try takeChangesOfRound()
+            try changesForServices.note(operations, countersOf: member.prefixesWithCounters)
+            transaction.append(operations)
         } catch {
             return member.fail("paxos/\(version) is not a transaction: \(error)")
         }
         state = (state == .updatingPrevious) ? .writingPrevious : .writing
         counters.commits += 1
         counters.committed.add(transaction)
-        writer.write(transaction, sync: true) { [self, committing] in
-            noteCommitted(version, committing)
+        writer.write(transaction, sync: true) { [self, changesForServices] in
+            noteCommitted(version, changesForServices)
             finishCommit(version)
         }
     }
 
-    /// The store changes of the round's value, which is decoded only if this leader has not built it.
+    /// The operations that the round's value applies to the store.
     private func takeChangesOfRound() throws -> StoreTransaction {
-        guard let built = round.takeChanges() else { return try member.changes(of: round.value) }
-        return member.delegate.changes(in: built)
+        // A leader that has built the value still has its transaction, and need not decode it.
+        if let built = round.takeChanges() {
+            return member.delegate.changes(in: built)
+        }
+        return try member.changes(of: round.value)
     }
 
     /// Lets the peons apply the value and reply to their clients. The commit must be durable in the leader's store.
     private func announceCommit(_ version: UInt64) {
         guard member.quorum.count > 1 else { return }
-        var message = message(.commit)
-        message.values[version] = round.value
-        message.lastCommitted = version
-        message.pn = acceptedPN
-        for peer in member.quorumPeers { member.send(message, toRank: peer) }
+        var announcement = message(.commit)
+        announcement.values[version] = round.value
+        announcement.lastCommitted = version
+        announcement.pn = acceptedPN
+        for peer in member.quorumPeers { member.send(announcement, toRank: peer) }
     }
 
     /// Passes a durable commit on to the peons, the services and the waiting requests (`commit_finish`).
@@ -234,29 +247,37 @@ extension Paxos {
         let tunables = member.tunables
         let logLength = lastCommitted - firstCommitted
         guard logLength > tunables.paxosMin &+ tunables.paxosTrimMin else { return }
-        // A log of up to ten times the usual length spares a monitor with a slow disk the full sync, which would delay
-        // its return.
+        // While a monitor is away because of a slow disk, the log may grow to ten times `paxos_min`. That spares the
+        // monitor a full sync, which would delay its return. The length is divided, because a product could overflow.
         let isSlowMonitorAway = !member.abstainingRanks.isEmpty
-        if isSlowMonitorAway, logLength / 10 <= tunables.paxosMin { return }
-        // The first version that stays.
-        let end = min(lastCommitted - tunables.paxosMin, firstCommitted &+ tunables.paxosTrimMax)
-        guard firstCommitted < end else { return }
+        let isWithinLongerLimit = logLength / 10 <= tunables.paxosMin
+        if isSlowMonitorAway, isWithinLongerLimit { return }
+        // A trim keeps at least `paxos_min` versions, and erases at most `paxos_trim_max`.
+        let oldestRequired = lastCommitted - tunables.paxosMin
+        let endOfLargestTrim = firstCommitted &+ tunables.paxosTrimMax
+        let newFirst = min(oldestRequired, endOfLargestTrim)
+        guard firstCommitted < newFirst else { return }
         // The newest value is needed by lagging members to catch up, and by this monitor when it starts.
         guard
             member.require(
-                end <= lastCommitted, "trimming keeps the newest value",
-                "\(firstCommitted) to \(end - 1) of \(lastCommitted) would be erased")
+                newFirst <= lastCommitted, "trimming keeps the newest value",
+                "\(firstCommitted) to \(newFirst - 1) of \(lastCommitted) would be erased")
         else { return }
-        environment.log(10, .paxos, "trim to \(end) (was \(firstCommitted))")
+        queueTrim(to: newFirst)
+    }
+
+    /// Queues a value that erases all versions before `newFirst`.
+    private func queueTrim(to newFirst: UInt64) {
+        environment.log(10, .paxos, "trim to \(newFirst) (was \(firstCommitted))")
         var transaction = StoreTransaction()
-        for version in firstCommitted..<end {
+        for version in firstCommitted..<newFirst {
             transaction.erase(StorePrefix.paxos, String(version))
         }
-        transaction.put(.firstCommitted(StorePrefix.paxos), version: end)
-        if tunables.compactOnTrim {
+        transaction.put(.firstCommitted(StorePrefix.paxos), version: newFirst)
+        if member.tunables.compactOnTrim {
             // The range begins one version early, as in Ceph. In a repaired store, `first_committed` can be 0.
             let start = max(firstCommitted, 1) - 1
-            transaction.compact(StorePrefix.paxos, from: String(start), to: String(end))
+            transaction.compact(StorePrefix.paxos, from: String(start), to: String(newFirst))
         }
         isTrimming = true
         queue(transaction) { [self] _ in isTrimming = false }

@@ -21,12 +21,15 @@ extension Paxos {
 
     /// Recovery in a quorum of one: a value that was accepted but not committed is simply proposed again.
     private func recoverAlone() {
+        let uncommitted: UncommittedValue?
         do {
-            if let uncommitted = try uncommittedFromStore() { return repropose(uncommitted.value) }
+            uncommitted = try uncommittedFromStore()
         } catch {
             return member.fail("\(error)")
         }
-        if hasUnsyncedCommit {
+        if let uncommitted {
+            repropose(uncommitted.value)
+        } else if hasUnsyncedCommit {
             // This store is the only one now, so its last commits as a peon must be durable before they are served.
             hasUnsyncedCommit = false
             writer.write(StoreTransaction(), sync: true) { [self] in finishRound() }
@@ -74,9 +77,9 @@ extension Paxos {
             // A newer `collect` may have begun during the write.
             guard acceptedPN == number else { return }
             for peer in member.quorumPeers {
-                var message = self.message(.collect)
-                message.pn = number
-                member.send(message, toRank: peer)
+                var request = message(.collect)
+                request.pn = number
+                member.send(request, toRank: peer)
             }
             // As in Ceph, the leader's own sync does not count against the peons.
             timers.collect.start(after: member.tunables.acceptTimeout) { [self] in collectTimedOut() }
@@ -93,8 +96,10 @@ extension Paxos {
 
     /// Replies to a leader's `collect` with this monitor's committed and accepted values (`handle_collect`).
     func handleCollect(_ message: MMonPaxos, from rank: Int) {
-        // Ignore a late duplicate: the first `collect` has its own reply.
-        guard state == .recovering || message.pn > acceptedPN else { return }
+        let needsNewPromise = message.pn > acceptedPN
+        // After recovery, a `collect` without a higher number is a late duplicate. The original has had its reply.
+        let isLateDuplicate = state != .recovering && !needsNewPromise
+        if isLateDuplicate { return }
         state = .recovering
         peonLease = PeonLease()
         resetLeaseTimeout()
@@ -105,10 +110,8 @@ extension Paxos {
             )
             return member.bootstrap()
         }
-        var transaction = StoreTransaction()
-        if message.pn > acceptedPN {
+        if needsNewPromise {
             guard promise(toFollow: message.pn) else { return }
-            transaction.put(.acceptedPN, version: acceptedPN)
         }
         let reply: MMonPaxos
         do {
@@ -116,8 +119,17 @@ extension Paxos {
         } catch {
             return member.fail("\(error)")
         }
-        if transaction.isEmpty { return member.send(reply, toRank: rank) }
-        // A new promise must be durable before the leader learns of it.
+        if needsNewPromise {
+            storePromise(thenSend: reply, to: rank)
+        } else {
+            member.send(reply, toRank: rank)
+        }
+    }
+
+    /// Writes a new promise durably, and only then lets the leader learn of it.
+    private func storePromise(thenSend reply: MMonPaxos, to rank: Int) {
+        var transaction = StoreTransaction()
+        transaction.put(.acceptedPN, version: acceptedPN)
         counters.collects += 1
         counters.collected.add(transaction)
         let started = environment.monotonicTime
@@ -157,7 +169,8 @@ extension Paxos {
         }
         counters.shares += 1
         counters.sharedKeys.add(message.values.count)
-        counters.sharedBytes.add(message.values.reduce(0) { $0 + $1.value.readableBytes })
+        let byteCount = message.values.reduce(0) { sum, entry in sum + entry.value.readableBytes }
+        counters.sharedBytes.add(byteCount)
         message.lastCommitted = lastCommitted
     }
 
@@ -178,8 +191,8 @@ extension Paxos {
             )
             return member.bootstrap()
         }
-        storeCommitted(in: message) { [self] isNew in
-            if isNew {
+        storeCommitted(in: message) { [self] hasLearnedValues in
+            if hasLearnedValues {
                 guard refreshOrLeaveQuorum() else { return }
             }
             countPromise(message, from: rank)
@@ -188,10 +201,11 @@ extension Paxos {
 
     private func countPromise(_ message: MMonPaxos, from rank: Int) {
         guard state == .recovering else { return }
-        // A peer whose versions end before this monitor's log begins needs a store sync.
-        if firstCommitted > 1, let (peer, last) = recovery.peers(lacking: firstCommitted - 1).first {
+        if let peer = peerThatNeedsStoreSync {
             environment.log(
-                1, .paxos, "rank \(peer) is at \(last), but this monitor's log begins at \(firstCommitted)")
+                1, .paxos,
+                "rank \(peer.rank) is at \(peer.lastCommitted), but this monitor's log begins at \(firstCommitted)"
+            )
             return member.bootstrap()
         }
         // The peon has promised a higher number, so recovery starts again above it.
@@ -200,6 +214,13 @@ extension Paxos {
         guard message.pn == acceptedPN else { return }
         let isNew = recovery.addPromise(message, from: rank, lastCommitted: lastCommitted)
         if isNew, recovery.promisedBy == member.quorum { finishRecovery() }
+    }
+
+    /// The first peer that lacks a version that this monitor has trimmed, and so cannot catch up from this monitor's log.
+    private var peerThatNeedsStoreSync: (rank: Int, lastCommitted: UInt64)? {
+        guard firstCommitted > 1 else { return nil }
+        let newestTrimmed = firstCommitted - 1
+        return recovery.peers(lacking: newestTrimmed).first
     }
 
     /// Ends recovery once all members have replied: brings them up to date, and proposes any value that an
@@ -214,16 +235,20 @@ extension Paxos {
                 "only ranks \(recovery.promisedBy.sorted()) of \(member.quorum.sorted()) have")
         else { return }
         timers.collect.cancel()
-        for (peer, last) in recovery.peers(lacking: lastCommitted) {
+        // A peon accepts only the version after its own last commit, so lagging peons must catch up first.
+        for peer in recovery.peers(lacking: lastCommitted) {
             var commit = message(.commit)
             do {
-                try addCommittedValues(after: last, to: &commit)
+                try addCommittedValues(after: peer.lastCommitted, to: &commit)
             } catch {
                 return member.fail("\(error)")
             }
-            member.send(commit, toRank: peer)
+            member.send(commit, toRank: peer.rank)
         }
-        if let value = recovery.valueToRepropose(as: lastCommitted + 1) { return repropose(value) }
+        // An earlier leader may have committed a value that a member has accepted, so no other value may get that version.
+        if let value = recovery.valueToRepropose(as: lastCommitted + 1) {
+            return repropose(value)
+        }
         state = .refresh
         guard refreshOrLeaveQuorum() else { return }
         for finisher in proposals.takeCommitted() { finisher(.ready) }

@@ -88,11 +88,13 @@ package final class Paxos {
     package let reads: ReadBarrier
     let timers: Timers
 
-    // Leases, see `Paxos+Lease.swift`.
     /// Nothing is committed before this time, because a lease of an earlier quorum may still hold.
     var noCommitBefore = Duration.zero
+    /// How long other monitors may hold leases that depend on this one. `Paxos+Lease.swift` explains the leases.
     var leasePromise = LeasePromise()
+    /// On the leader: the leases that it has sent, and how far each peon has acknowledged them.
     var leaderLeases = LeaderLeases()
+    /// On a peon: its own lease.
     var peonLease = PeonLease()
     /// On the leader: the encoded features of each peon's clients, from its last lease acknowledgement.
     package var featureMaps: [Int: ByteBuffer] = [:]
@@ -183,7 +185,8 @@ package final class Paxos {
     package var isUpdating: Bool { state.isUpdating }
     package var isWriting: Bool { state.isWriting }
 
-    /// Whether this monitor has every value that an earlier quorum may have committed, or has accepted the last of them.
+    /// Whether this monitor has every value that an earlier quorum may have committed. On a peon, the last of those values
+    /// may be only accepted so far. A leader that is still committing such a value, as in `updatingPrevious`, has not recovered.
     var hasRecovered: Bool {
         guard lastCommitted > 0, member.isInQuorum else { return false }
         return state == .active || state == .updating || state == .writing
@@ -220,8 +223,11 @@ package final class Paxos {
     /// two digits are the rank, so no other monitor generates the same number (`get_new_proposal_number`).
     func promiseNewNumber(above floor: UInt64) -> UInt64 {
         let highest = max(lastPN, acceptedPN, floor)
-        let nextHundred = (highest / 100 &+ 1) &* 100
-        lastPN = nextHundred &+ UInt64(max(member.rank, 0))
+        // The arithmetic wraps, so that a corrupt number from the store or from a peer cannot cause a trap.
+        let hundreds = highest / 100
+        let nextHundred = (hundreds &+ 1) &* 100
+        let ownDigits = UInt64(max(member.rank, 0))
+        lastPN = nextHundred &+ ownDigits
         acceptedPN = lastPN
         return lastPN
     }
@@ -246,7 +252,10 @@ package final class Paxos {
     func noteCommitted(_ version: UInt64, _ changes: CommittedChanges) {
         environment.log(10, .paxos, "\(version) is committed")
         lastCommitted = version
-        firstCommitted = changes.counter(.firstCommitted(StorePrefix.paxos)) ?? firstCommitted
+        // The log is trimmed by an ordinary value, so a commit may also move the start of the log.
+        if let newFirst = changes.counter(.firstCommitted(StorePrefix.paxos)) {
+            firstCommitted = newFirst
+        }
         unreadChanges.merge(changes)
     }
 
@@ -278,8 +287,12 @@ package final class Paxos {
             environment.log(5, .mon, "a peer is in a later election epoch, bootstrapping")
             return member.bootstrap()
         }
-        guard message.epoch == member.electionEpoch, !member.isLeavingQuorum else { return }
+        // A message of an earlier epoch belongs to a quorum that no longer exists.
+        guard message.epoch == member.electionEpoch else { return }
+        guard !member.isLeavingQuorum else { return }
         member.heard(from: rank)
+        // The version is noted before a write can hold the message back, because forwarded replies that arrive in the
+        // meantime must wait for this commit.
         if message.op == .commit { announcedVersion = message.lastCommitted }
         handle(message, from: rank)
     }
@@ -293,7 +306,10 @@ package final class Paxos {
         let isAboutLease = message.op == .lease || message.op == .leaseAck
         environment.log(isAboutLease ? 20 : 10, .paxos, "\(message) from rank \(rank)")
         // A message must see the changes of the write in progress, so it is held until that write completes.
-        if isPeon, writer.isBusy { return heldMessages.append(message) }
+        if isPeon, writer.isBusy {
+            heldMessages.append(message)
+            return
+        }
         switch message.op {
         case .collect: if isPeon { handleCollect(message, from: rank) }
         case .last: if isLeader { handleLast(message, from: rank) }
@@ -349,8 +365,11 @@ package final class Paxos {
         timers.cancelAll()
         round = PaxosRound()
         writer.dropCompletions()
-        let waiters =
-            proposals.abandon() + reads.abandon() + waitingForActive.takeAll() + waitingForReadable.takeAll()
+        // All waiters are taken before the first one runs, because a waiter may begin to wait again.
+        var waiters = proposals.abandon()
+        waiters += reads.abandon()
+        waiters += waitingForActive.takeAll()
+        waiters += waitingForReadable.takeAll()
         for waiter in waiters { waiter(reason) }
     }
 }

@@ -81,11 +81,13 @@ package struct LatencySum: Sendable {
 package struct LatencyHistogram: Sendable {
     package private(set) var total = LatencySum()
     /// For each bound in seconds, how many samples are not above it. The last bound is `+Inf`.
-    package private(set) var buckets: [(bound: String, count: UInt64)] =
-        LatencyHistogram.bounds.map { ("\($0)", 0) } + [("+Inf", 0)]
+    package private(set) var buckets: [(bound: String, count: UInt64)]
     private static let bounds = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.5, 1, 5]
 
-    package init() {}
+    package init() {
+        let labels = Self.bounds.map { "\($0)" } + ["+Inf"]
+        buckets = labels.map { (bound: $0, count: 0) }
+    }
 
     package mutating func add(_ duration: Duration) {
         total.add(duration)
@@ -97,61 +99,55 @@ package struct LatencyHistogram: Sendable {
 
 extension PaxosCounters {
     package var perfCounters: [PerfCounter] {
-        func counter(_ name: String, _ description: String, _ value: UInt64, nick: String = "") -> PerfCounter
-        {
-            PerfCounter("paxos", name, description, .counter(value), nick: nick)
-        }
-        func latency(_ name: String, _ description: String, _ sum: LatencySum, nick: String = "")
-            -> PerfCounter
-        {
-            PerfCounter("paxos", name + "_latency", description, sum.value, nick: nick)
-        }
-        func sizes(_ name: String, _ what: String, _ keys: Size, _ bytes: Size) -> [PerfCounter] {
-            [
-                PerfCounter("paxos", name + "_keys", "Key count of " + what, keys.value),
-                PerfCounter("paxos", name + "_bytes", "Size of " + what, bytes.value, unit: .bytes),
-            ]
-        }
-        func sizes(_ name: String, _ what: String, _ transactions: Transactions) -> [PerfCounter] {
-            sizes(name, what, transactions.keys, transactions.bytes)
-        }
-        let roles = [
-            counter("start_leader", "Times that Paxos started as leader", startsAsLeader),
-            counter("start_peon", "Times that Paxos started as peon", startsAsPeon),
-            counter("restart", "Times that Paxos was reset for an election", restarts),
-            counter("refresh", "Reloads of service state after a commit", refreshes),
-            latency("refresh", "Time to reload service state", refreshLatency),
-        ]
-        let rounds =
-            [counter("begin", "Proposals sent or received", begins)]
-            + sizes("begin", "proposed values", begun) + [
-                latency("begin", "Time to accept a proposal locally", beginLatency),
-                counter("commit", "Values committed", commits, nick: "cmt"),
-            ] + sizes("commit", "committed values", committed) + [
-                latency("commit", "Time from proposal to readable commit", commitLatency.total, nick: "clat")
-            ]
-        let collecting =
-            [counter("collect", "Recovery requests answered as peon", collects)]
-            + sizes("collect", "writes during recovery as peon", collected) + [
-                latency("collect", "Time to answer a recovery request", collectLatency),
-                counter(
-                    "collect_uncommitted", "Uncommitted values found during recovery",
-                    uncommittedValues),
-                counter("collect_timeout", "Recovery rounds that timed out", collectTimeouts),
-                counter("accept_timeout", "Proposals that were not accepted in time", acceptTimeouts),
-                counter(
-                    "lease_ack_timeout", "Leases that a peon did not acknowledge in time", leaseAckTimeouts),
-                counter("lease_timeout", "Leases that the leader did not renew in time", leaseTimeouts),
-            ]
-        let sharing =
-            [counter("store_state", "Batches of committed values stored from peers", stores)]
-            + sizes("store_state", "batches stored from peers", stored) + [
-                latency("store_state", "Time to store a batch from a peer", storeLatency),
-                counter("share_state", "Batches of committed values sent to peers", shares),
-            ] + sizes("share_state", "batches sent to peers", sharedKeys, sharedBytes) + [
-                counter("new_pn", "Proposal numbers generated", proposalNumbers),
-                latency("new_pn", "Time to generate a proposal number", proposalNumberLatency),
-            ]
-        return roles + rounds + collecting + sharing
+        var list = CounterList()
+        list.count("start_leader", "Times that Paxos started as leader", startsAsLeader)
+        list.count("start_peon", "Times that Paxos started as peon", startsAsPeon)
+        list.count("restart", "Times that Paxos was reset for an election", restarts)
+        list.count("refresh", "Reloads of service state after a commit", refreshes)
+        list.latency("refresh", "Time to reload service state", refreshLatency)
+
+        list.count("begin", "Proposals sent or received", begins)
+        list.sizes("begin", "proposed values", begun)
+        list.latency("begin", "Time to accept a proposal locally", beginLatency)
+        list.count("commit", "Values committed", commits, nick: "cmt")
+        list.sizes("commit", "committed values", committed)
+        list.latency("commit", "Time from proposal to readable commit", commitLatency.total, nick: "clat")
+
+        list.count("collect", "Recovery requests answered as peon", collects)
+        list.sizes("collect", "writes during recovery as peon", collected)
+        list.latency("collect", "Time to answer a recovery request", collectLatency)
+        list.count("collect_uncommitted", "Uncommitted values found during recovery", uncommittedValues)
+        list.count("collect_timeout", "Recovery rounds that timed out", collectTimeouts)
+        list.count("accept_timeout", "Proposals that were not accepted in time", acceptTimeouts)
+        list.count("lease_ack_timeout", "Leases that a peon did not acknowledge in time", leaseAckTimeouts)
+        list.count("lease_timeout", "Leases that the leader did not renew in time", leaseTimeouts)
+
+        list.count("store_state", "Batches of committed values stored from peers", stores)
+        list.sizes("store_state", "batches stored from peers", stored)
+        list.latency("store_state", "Time to store a batch from a peer", storeLatency)
+        list.count("share_state", "Batches of committed values sent to peers", shares)
+        list.sizes("share_state", "batches sent to peers", Transactions(keys: sharedKeys, bytes: sharedBytes))
+        list.count("new_pn", "Proposal numbers generated", proposalNumbers)
+        list.latency("new_pn", "Time to generate a proposal number", proposalNumberLatency)
+        return list.counters
+    }
+}
+
+/// Collects the counters of the section `paxos`, in the order in which they are shown.
+private struct CounterList {
+    private(set) var counters: [PerfCounter] = []
+
+    mutating func count(_ name: String, _ description: String, _ value: UInt64, nick: String = "") {
+        counters.append(PerfCounter("paxos", name, description, .counter(value), nick: nick))
+    }
+
+    mutating func latency(_ name: String, _ description: String, _ sum: LatencySum, nick: String = "") {
+        counters.append(PerfCounter("paxos", name + "_latency", description, sum.value, nick: nick))
+    }
+
+    mutating func sizes(_ name: String, _ what: String, _ sizes: PaxosCounters.Transactions) {
+        counters.append(PerfCounter("paxos", name + "_keys", "Key count of " + what, sizes.keys.value))
+        counters.append(
+            PerfCounter("paxos", name + "_bytes", "Size of " + what, sizes.bytes.value, unit: .bytes))
     }
 }

@@ -38,9 +38,13 @@ struct PaxosRecovery {
     /// Records a peon's promise and its uncommitted value. Returns false for a duplicate.
     /// - Parameter lastCommitted: the leader's last committed version.
     mutating func addPromise(_ reply: MMonPaxos, from peer: Int, lastCommitted: UInt64) -> Bool {
-        guard promisedBy.insert(peer).inserted else { return false }
-        // An uncommitted value is obsolete once its version has been committed.
-        if uncommitted?.version != lastCommitted &+ 1 { uncommitted = nil }
+        guard !promisedBy.contains(peer) else { return false }
+        promisedBy.insert(peer)
+        // The leader learns commits from the replies. An uncommitted value is obsolete once its version is among them.
+        let nextVersion = lastCommitted &+ 1
+        if let known = uncommitted, known.version != nextVersion {
+            uncommitted = nil
+        }
         if let reported = Self.uncommittedValue(in: reply, following: lastCommitted) {
             // Of several accepted values, only that with the highest proposal number can have been committed.
             let highestSoFar = uncommitted?.pn ?? 0
@@ -53,9 +57,12 @@ struct PaxosRecovery {
     private static func uncommittedValue(in reply: MMonPaxos, following lastCommitted: UInt64)
         -> UncommittedValue?
     {
+        // A peon that has no uncommitted value reports the proposal number 0.
+        guard reply.uncommittedPN > 0 else { return nil }
+        // The value of a lagging peon is for a version that is committed already.
+        guard reply.lastCommitted == lastCommitted else { return nil }
         let next = lastCommitted &+ 1
-        guard reply.uncommittedPN > 0, reply.lastCommitted == lastCommitted, let value = reply.values[next]
-        else { return nil }
+        guard let value = reply.values[next] else { return nil }
         return UncommittedValue(version: next, pn: reply.uncommittedPN, value: value)
     }
 

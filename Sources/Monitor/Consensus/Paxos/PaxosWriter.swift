@@ -24,9 +24,18 @@ final class PaxosWriter {
             member.turn {
                 if let error { return member.fail("cannot write to the store: \(error)") }
                 writesInProgress -= 1
-                if submittedIn == generation { done() }
-                while !isBusy, let action = waitingForIdle.popFirst() { action() }
+                let isCompletionDropped = submittedIn != generation
+                if !isCompletionDropped { done() }
+                runIdleActions()
             }
+        }
+    }
+
+    /// Runs the waiting actions in order. If an action starts a write, the remaining ones wait for that write too.
+    private func runIdleActions() {
+        while !isBusy {
+            guard let action = waitingForIdle.popFirst() else { return }
+            action()
         }
     }
 

@@ -16,8 +16,10 @@ package struct ReadTicket {
 /// - A newer quorum needs the votes of a majority, and a monitor leaves its quorum when it votes. If a majority is still in this
 ///   quorum after a read has arrived, no newer quorum had committed anything by then.
 ///
-/// For the second rule, a member numbers its requests for confirmation. Such a round has nothing to do with a Paxos round,
-/// and resembles Raft's ReadIndex. In a quorum with Ceph's leases, a valid lease replaces both rules.
+/// For the second rule, a member asks its peers to confirm that they are still in its quorum, as in Raft's ReadIndex. It numbers
+/// these requests. In this file, a round is one such request to all peers, and never a Paxos round.
+///
+/// In a quorum with Ceph's leases, a valid lease replaces both rules.
 package final class ReadBarrier: MemberComponent {
     unowned let member: QuorumMember
     /// The newest round that this monitor has begun.
@@ -39,13 +41,13 @@ package final class ReadBarrier: MemberComponent {
     package func ticket(renewing old: ReadTicket? = nil, needsMajority: Bool = true) -> ReadTicket? {
         guard paxos.hasRecovered else { return nil }
         if let old, old.epoch == member.electionEpoch { return old }
-        let needsConfirmation = needsMajority && member.quorum.count > 1 && !member.mode.usesLeases
         // The leader may already have committed the value that this peon has accepted.
         let awaitsCommit = member.isPeon && paxos.isUpdating
-        return ReadTicket(
-            epoch: member.electionEpoch,
-            version: awaitsCommit ? paxos.lastCommitted + 1 : paxos.lastCommitted,
-            round: needsConfirmation ? sentRound + 1 : 0)
+        let version = awaitsCommit ? paxos.lastCommitted + 1 : paxos.lastCommitted
+        // Only a round that begins after the request has arrived proves anything. Round 0 always counts as confirmed.
+        let needsConfirmation = needsMajority && member.quorum.count > 1 && !member.mode.usesLeases
+        let round = needsConfirmation ? sentRound + 1 : 0
+        return ReadTicket(epoch: member.electionEpoch, version: version, round: round)
     }
 
     /// Whether the request with this ticket may read now.
@@ -56,21 +58,27 @@ package final class ReadBarrier: MemberComponent {
 
     /// Calls `action` when the ticket is worth another attempt, or with `again` if the quorum ends first.
     package func wait(for ticket: ReadTicket?, _ action: @escaping Waiters.Action) {
-        guard let ticket, !member.mode.usesLeases else { return paxos.waitForReadable(action) }
+        // Without a ticket, the request waits for the end of recovery. Under Ceph's leases, it waits for a lease.
+        guard let ticket else { return paxos.waitForReadable(action) }
+        if member.mode.usesLeases { return paxos.waitForReadable(action) }
         waiting.append((ticket, action))
-        guard ticket.round > sentRound, !roundTimer.isRunning else { return }
+        let hasRoundBegun = ticket.round <= sentRound
+        let isRoundScheduled = roundTimer.isRunning
+        if hasRoundBegun || isRoundScheduled { return }
         // The requests that are queued now share the round.
         roundTimer.start(after: .zero) { [self] in
             sentRound += 1
-            repeatRound()
+            repeatConfirmationRequests()
         }
     }
 
     /// Sends the newest round to the leader and the members that have not confirmed it, while reads wait for it.
-    func repeatRound() {
+    func repeatConfirmationRequests() {
         guard confirmedRound < sentRound else { return }
-        for peer in member.quorumPeers where replies[peer] != sentRound || peer == member.leader {
-            sendHeartbeat(to: peer)
+        for peer in member.quorumPeers {
+            let hasConfirmed = replies[peer] == sentRound
+            // The leader is asked even after it has confirmed, because it also asks the others on this peon's behalf.
+            if !hasConfirmed || peer == member.leader { sendHeartbeat(to: peer) }
         }
     }
 
@@ -80,21 +88,26 @@ package final class ReadBarrier: MemberComponent {
     /// Holds the message back while this monitor's disk is stalled, so that the peer gives up on this monitor. To the peer,
     /// that is a delay of the network.
     private func send(_ message: PeerMessage, to peer: Int) {
-        guard member.isStalled else { return member.send(message, to: peer) }
-        let encoded = PeerCodec.encode(message, epoch: member.electionEpoch)
-        paxos.writer.whenIdle { [member, addresses = member.addressesByRank[peer]] in
-            member.send(encoded, to: addresses)
+        if member.isStalled {
+            let encoded = PeerCodec.encode(message, epoch: member.electionEpoch)
+            let addresses = member.addressesByRank[peer]
+            paxos.writer.whenIdle { [member] in member.send(encoded, to: addresses) }
+        } else {
+            member.send(message, to: peer)
         }
     }
 
     /// Confirms a peer's round: this monitor is still in the same quorum.
     func confirm(_ round: UInt64, for peer: Int) {
         send(.confirmed(round: round), to: peer)
+        guard member.isLeader else { return }
+        // No read waits for round 0, so such a request is only a heartbeat.
+        guard round > 0 else { return }
         // A peon may reach no member but the leader. Unless those two are a majority, the leader also asks on its behalf.
         let areTwoAMajority = monmap.majority <= 2
-        let isOnlyHeartbeat = round == 0
-        guard member.isLeader, !areTwoAMajority, !isOnlyHeartbeat, let ticket = ticket() else { return }
-        wait(for: ticket) { [self] result in
+        if areTwoAMajority { return }
+        guard let ticketForPeon = ticket() else { return }
+        wait(for: ticketForPeon) { [self] result in
             if result == .ready { member.send(.confirmedByMajority(round: round), to: peer) }
         }
     }

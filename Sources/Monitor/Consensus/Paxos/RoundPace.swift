@@ -1,6 +1,7 @@
 /// The leader's timing of its rounds: when the next may begin, and how long the last one took.
 struct RoundPace {
-    /// At this interval, the default Paxos log lasts for ten seconds. Changes share rounds, so busy clients lose little.
+    /// A syncing peer must copy versions before they are trimmed. At this interval, a version stays in the default log for
+    /// ten seconds. Busy clients lose little, because more of their changes then share a round.
     private static let intervalDuringSync = Duration.milliseconds(20)
     /// How long one request of a syncing peer slows the rounds down.
     private static let requestLifetime = Duration.seconds(5)
@@ -19,7 +20,7 @@ struct RoundPace {
     mutating func quorumChanged() { slowUntil = .zero }
 
     /// How long the next round must wait; nil if it may begin.
-    func pause(at now: Duration) -> Duration? {
+    func remainingPause(at now: Duration) -> Duration? {
         guard now < slowUntil else { return nil }
         let nextStart = lastStart + Self.intervalDuringSync
         return now < nextStart ? nextStart - now : nil

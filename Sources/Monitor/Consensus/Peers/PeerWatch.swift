@@ -117,7 +117,7 @@ final class PeerWatch: MemberComponent {
             let backoffEnd = expect(rank)
             if let since, now >= backoffEnd, now - since >= longestSilence { silent.append(rank) }
         }
-        paxos.reads.repeatRound()
+        paxos.reads.repeatConfirmationRequests()
         guard !silent.isEmpty else { return heartbeat.start(after: interval) { [self] in beat() } }
         environment.log(0, .mon, "no heartbeat from rank \(silent.commaSeparated), calling new election")
         paxos.countMissedHeartbeat()
@@ -167,7 +167,7 @@ final class PeerWatch: MemberComponent {
 
     private func continueWithout(_ rank: Int, _ reason: Absence) {
         giveUp(on: rank, reason)
-        guard watched.contains(rank) else { return member.elector.decide() }
+        guard watched.contains(rank) else { return member.elector.voteOrWinWhenDue() }
         let cause = reason == .refused ? "refuses connections" : "has left"
         environment.log(0, .mon, "rank \(rank) \(cause), calling new election")
         member.startElection()

@@ -4,7 +4,7 @@ import CephEncoding
 struct LeaderLeases {
     private struct Peon {
         /// When the leader sent the newest message that the peon has acknowledged.
-        var acknowledged: Duration
+        var acknowledgedUpTo: Duration
         /// The leases that the peon has yet to acknowledge, oldest first.
         var unacknowledged: [(expires: UTime, sent: Duration)] = []
         /// The stamp of the peon's latest acknowledgement.
@@ -21,14 +21,14 @@ struct LeaderLeases {
         }
     }
 
-    private var peons: [Int: Peon]
+    private var peons: [Int: Peon] = [:]
 
-    init(peons: [Int] = [], at now: Duration = .zero) {
-        self.peons = Dictionary(uniqueKeysWithValues: peons.map { ($0, Peon(acknowledged: now)) })
+    init(peons ranks: [Int] = [], at now: Duration = .zero) {
+        for rank in ranks { peons[rank] = Peon(acknowledgedUpTo: now) }
     }
 
     /// The latest time up to which every peon has acknowledged the leader's messages. Their lease promises run from then.
-    var acknowledged: Duration { peons.values.lazy.map(\.acknowledged).min() ?? .zero }
+    var acknowledgedUpTo: Duration { peons.values.lazy.map(\.acknowledgedUpTo).min() ?? .zero }
 
     var haveAllReplied: Bool { peons.values.allSatisfy(\.hasRepliedSinceRenewal) }
 
@@ -43,15 +43,16 @@ struct LeaderLeases {
     /// - Parameter stamp: the expiry of the lease. ceph-mon sends its clock instead.
     mutating func noteAcknowledgement(from rank: Int, stamp: UTime) {
         guard var peon = peons[rank], let index = peon.indexOfLease(acknowledgedWith: stamp) else { return }
-        peon.acknowledged = max(peon.acknowledged, peon.unacknowledged[index].sent)
+        peon.acknowledgedUpTo = max(peon.acknowledgedUpTo, peon.unacknowledged[index].sent)
         peon.unacknowledged.removeFirst(index + 1)
         peon.lastStamp = stamp
         peon.hasRepliedSinceRenewal = true
         peons[rank] = peon
     }
 
-    /// Records that all peons have accepted a value, after they have handled all earlier leases.
+    /// Records that all peons have accepted a value.
     mutating func noteAcceptance(ofValueSent sent: Duration) {
-        for index in peons.values.indices { peons.values[index] = Peon(acknowledged: sent) }
+        // A peon handles messages in order, so it has handled all earlier leases too. Its record therefore starts afresh.
+        for index in peons.values.indices { peons.values[index] = Peon(acknowledgedUpTo: sent) }
     }
 }

@@ -10,10 +10,10 @@ struct LeasePromise {
     /// When the leases of the members of earlier quorums end, by name.
     private var formerEnds: [String: Duration] = [:]
     /// When this process first read the store.
-    private var loaded: Duration?
+    private var firstLoadTime: Duration?
 
     mutating func storeLoaded(at now: Duration) {
-        if loaded == nil { loaded = now }
+        if firstLoadTime == nil { firstLoadTime = now }
     }
 
     /// Records a new quorum. Its members have given up their earlier leases by voting.
@@ -36,6 +36,6 @@ struct LeasePromise {
         if let formerEnd = formerEnds[name] { return formerEnd }
         // Lease promises are not stored, so assume that the previous process acknowledged a lease just before this
         // start.
-        return (loaded ?? .zero) + monLease
+        return (firstLoadTime ?? .zero) + monLease
     }
 }
