@@ -160,7 +160,8 @@ extension QuorumMember {
         let legacy = addresses.addresses.count == 1 ? addresses.legacy : nil
         return monmap.ranks.firstIndex { name in
             guard let known = monmap.monitors[name]?.publicAddresses else { return false }
-            return known == addresses || (legacy != nil && known.legacy == legacy)
+            if known == addresses { return true }
+            return legacy != nil && known.legacy == legacy
         }
     }
 }

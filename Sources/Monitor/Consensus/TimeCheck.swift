@@ -19,8 +19,9 @@ package final class TimeCheck: MemberComponent {
     /// The number of consecutive rounds that found a skew. Clocks are compared more often while one persists.
     private var roundsWithSkew = 0
 
-    /// The number of warnings about messages from the future, and the time of the last.
-    private var futureWarnings: (count: Int, last: Duration) = (0, .zero)
+    /// The number of warnings about messages from the future.
+    private var futureWarningCount = 0
+    private var lastFutureWarning = Duration.zero
 
     init(member: QuorumMember) { self.member = member }
 
@@ -113,9 +114,11 @@ package final class TimeCheck: MemberComponent {
         let now = environment.monotonicTime
         guard lead > member.tunables.clockDriftAllowed else { return }
         let factor = max(member.tunables.options.float(.mon_clock_drift_warn_backoff), 1)
-        let pause = repeatElement(factor, count: min(futureWarnings.count, 64)).reduce(1, *)
-        guard (now - futureWarnings.last).inSeconds > pause else { return }
-        futureWarnings = (futureWarnings.count + 1, now)
+        let exponent = min(futureWarningCount, 64)
+        let pause = repeatElement(factor, count: exponent).reduce(1, *)
+        guard (now - lastFutureWarning).inSeconds > pause else { return }
+        futureWarningCount += 1
+        lastFutureWarning = now
         let seconds = CephNumber.fixed(lead.inSeconds, precision: 6)
         member.clusterLog(
             .warn, "the clock of mon.\(peer) is at least \(seconds)s ahead; synchronize the monitors' clocks")

@@ -122,7 +122,8 @@ package final class Prober: MemberComponent {
     private func logProbing(from earlier: MemberState) {
         let now = environment.monotonicTime
         // A monitor with a slow disk alternates between probing and syncing, which is one search for the log.
-        let isSameSearch = earlier == .probing || (member.isAwayForSlowDisk && lastWarning != nil)
+        let isAlternating = member.isAwayForSlowDisk && lastWarning != nil
+        let isSameSearch = earlier == .probing || isAlternating
         guard isSameSearch else {
             lastWarning = now
             let others = monmap.ranks.filter { $0 != member.name }

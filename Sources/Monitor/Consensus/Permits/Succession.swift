@@ -16,8 +16,9 @@ final class Succession: MemberComponent {
 
     func handlePong(from rank: Int) {
         check?.reached.insert(rank)
-        guard let (sent, reached) = check, member.canSpare(member.leader, of: reached) else { return }
+        guard let current = check else { return }
+        guard member.canSpare(member.leader, of: current.reached) else { return }
         check = nil
-        member.send(.permit(requestSent: sent), to: member.leader)
+        member.send(.permit(requestSent: current.requestSent), to: member.leader)
     }
 }

@@ -84,8 +84,9 @@ final class SlowDiskFailover: MemberComponent {
     /// successor would cost an election and gain nothing.
     private func isOutpaced(_ time: Duration) -> Bool {
         let faster = peers(fasterThan: time)
-        return member.canSpare(member.rank, of: faster)
-            && (!member.isLeader || faster.isSuperset(of: member.quorumPeers))
+        guard member.canSpare(member.rank, of: faster) else { return false }
+        guard member.isLeader else { return true }
+        return faster.isSuperset(of: member.quorumPeers)
     }
 
     private func endEpisode(at now: Duration) {
@@ -147,8 +148,10 @@ extension QuorumMember {
 
     /// Whether the other members would continue without this monitor if its disk failed. Heartbeats rule out a ceph-mon.
     package var isDispensable: Bool {
-        tunables.slowDiskFailover && isInQuorum && mode == .heartbeats && quorum.count > monmap.majority
-            && (!monmap.stretchModeEnabled || canSpare(rank, of: quorum))
+        guard tunables.slowDiskFailover, isInQuorum, mode == .heartbeats else { return false }
+        guard quorum.count > monmap.majority else { return false }
+        guard monmap.stretchModeEnabled else { return true }
+        return canSpare(rank, of: quorum)
     }
 
     /// Whether a write of Paxos takes long. The monitor is then as silent as if the write blocked its thread.
