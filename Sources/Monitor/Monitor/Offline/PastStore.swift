@@ -91,8 +91,9 @@ package enum PastStore {
     }
 
     private static func earliestVersion(of prefix: String, in keys: [StoreKey: Bool]) -> UInt64? {
-        keys.compactMap { $0.key.prefix == prefix && $0.value ? UInt64($0.key.key) : nil }.filter { $0 > 0 }
-            .min()
+        let candidates = keys.filter { key, isCandidate in isCandidate && key.prefix == prefix }
+        let versions = candidates.keys.compactMap { UInt64($0.key) }
+        return versions.filter { $0 > 0 }.min()
     }
 
     private static func copyWithoutLog(_ store: any KeyValueReader) throws -> MemoryStore {

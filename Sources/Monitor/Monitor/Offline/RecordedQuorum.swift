@@ -24,9 +24,15 @@ struct RecordedQuorum {
             return
         }
         let listed = health.checks["MON_DOWN"]?.summary.split(separator: " ").last.map(ranks)
-        members = listed.flatMap { $0.contains(-1) ? nil : $0 } ?? Set(map.ranks.indices)
+        if let listed, !listed.contains(-1) {
+            members = listed
+        } else {
+            members = Set(map.ranks.indices)
+        }
         isCertain = map.count == 1
-        leader = map.strategy == .classic || isCertain ? members.min() ?? -1 : -1
+        let doesLowestRankLead = map.strategy == .classic || isCertain
+        let lowestRank = members.min() ?? -1
+        leader = doesLowestRankLead ? lowestRank : -1
     }
 
     private static func lastElection(in store: any KeyValueReader) throws -> (

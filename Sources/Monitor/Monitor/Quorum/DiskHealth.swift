@@ -36,10 +36,11 @@ struct DiskHealth: MonitorComponent {
         let shortage = isCorrupt ? nil : environment.compactionShortage
         let isGrowing = fault.awaitsCompaction || (shortage ?? .zero) >= Self.lastingShortage
         let isShort = shortage != nil || isGrowing
+        let growthNote = isGrowing ? "; the store grows by every write" : ""
+        let shortageNote = isShort ? "; \(shortageText)" : ""
         let detail =
             "mon.\(monitor.name) has \(percent)% avail (\(Self.rounded(stats.bytesAvailable)) free, store of "
-            + "\(Self.rounded(stats.storeStats.bytesTotal)))"
-            + (isGrowing ? "; the store grows by every write" : "") + (isShort ? "; \(shortageText)" : "")
+            + "\(Self.rounded(stats.storeStats.bytesTotal)))\(growthNote)\(shortageNote)"
         if percent <= monitor.options.int(.mon_data_avail_crit) || isGrowing {
             next.add(
                 "MON_DISK_CRIT", .error, "mon%plurals% %names% %isorare% very low on available space",
