@@ -25,19 +25,24 @@ package enum DatabaseDirectory {
 
     /// The total size of the engine's files whose names end in `suffix`.
     package static func size(of path: String, suffix: String = "") -> UInt64 {
-        readableNames(path).filter { $0.hasSuffix(suffix) && (isData($0) || $0 == "CURRENT") }.compactMap {
-            try? FileStatus(of: "\(path)/\($0)")
-        }
-        .filter(\.isRegularFile).reduce(0) { $0 + UInt64($1.size) }
+        let engineNames = readableNames(path).filter { isData($0) || $0 == "CURRENT" }
+        let matching = engineNames.filter { $0.hasSuffix(suffix) }
+        let statuses = matching.compactMap { try? FileStatus(of: "\(path)/\($0)") }
+        let files = statuses.filter(\.isRegularFile)
+        return files.reduce(0) { $0 + UInt64($1.size) }
     }
 
     /// The names, sizes and modification times of the engine's files. Every write changes it, and so does opening for writing.
     package static func fingerprint(of path: String) throws -> String {
-        try namesIfPresent(path).filter { isData($0) && !$0.hasPrefix("LOG") }.sorted().map { name in
+        let dataNames = try namesIfPresent(path).filter { isData($0) && !$0.hasPrefix("LOG") }
+        let lines: [String] = dataNames.sorted().map { name in
             let status = try? FileStatus(of: "\(path)/\(name)")
-            return
-                "\(name) \(status?.size ?? -1) \(status?.modified.seconds ?? 0).\(status?.modified.nanoseconds ?? 0)\n"
-        }.joined()
+            let size = status?.size ?? -1
+            let seconds = status?.modified.seconds ?? 0
+            let nanoseconds = status?.modified.nanoseconds ?? 0
+            return "\(name) \(size) \(seconds).\(nanoseconds)\n"
+        }
+        return lines.joined()
     }
 
     /// Whether the directory lacks `CURRENT` and has no keys in any file, as an interrupted `--mkfs` leaves it.

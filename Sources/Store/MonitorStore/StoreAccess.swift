@@ -19,7 +19,9 @@ package struct StoreAccess {
             ["CURRENT", "LOCK"] + DatabaseDirectory.readableNames(path).filter(DatabaseDirectory.isData)
         let owners = names.compactMap { try? FileStatus(notFollowing: "\(path)/\($0)").owner }
         let candidates = owners + [directory.owner]
-        fileOwner = candidates.first { $0.user != 0 } ?? candidates.first { $0.group != 0 } ?? directory.owner
+        let withOtherUser = candidates.first { $0.user != 0 }
+        let withOtherGroup = candidates.first { $0.group != 0 }
+        fileOwner = withOtherUser ?? withOtherGroup ?? directory.owner
     }
 
     /// Makes this thread, and the threads that it starts, create files with the store's owner and modes. Root keeps its access.
