@@ -91,8 +91,8 @@ package enum PastStore {
     }
 
     private static func earliestVersion(of prefix: String, in keys: [StoreKey: Bool]) -> UInt64? {
-        let candidates = keys.filter { key, isCandidate in isCandidate && key.prefix == prefix }
-        let versions = candidates.keys.compactMap { UInt64($0.key) }
+        let written = keys.filter { key, wasPut in wasPut && key.prefix == prefix }
+        let versions = written.keys.compactMap { UInt64($0.key) }
         return versions.filter { $0 > 0 }.min()
     }
 
