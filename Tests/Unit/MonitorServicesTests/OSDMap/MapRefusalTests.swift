@@ -39,6 +39,12 @@ import Testing
         try refuses("osd down", ["ids": .strings(["65536"])], "too large")
     }
 
+    @Test func `a ratio that underflows is refused`() throws {
+        try refuses(
+            "osd pool set", ["pool": "p", "var": "target_size_ratio", "val": "1e-400"],
+            "strict_strtod: floating point overflow or underflow parsing '1e-400'")
+    }
+
     @Test func `empty names are refused`() throws {
         try refuses("osd pool application enable", ["pool": "p", "app": ""], "name must be provided")
         try refuses(
