@@ -1,7 +1,3 @@
-#if canImport(Glibc)
-    import Glibc
-#endif
-
 /// A scanner that parses bytes exactly as the C library's functions do.
 struct CText {
     let bytes: [UInt8]
@@ -55,25 +51,5 @@ struct CText {
     func integer() -> Int32 {
         var copy = self
         return Int32(truncatingIfNeeded: copy.decimal()?.value ?? 0)
-    }
-
-    /// `strtod`.
-    /// - Returns: nil, consuming nothing, if there is no number.
-    mutating func double() -> (value: Double, isOutOfRange: Bool)? {
-        let text = bytes[position...].map { CChar(bitPattern: $0) } + [0]
-        var length = 0
-        var isOutOfRange = false
-        let value = text.withUnsafeBufferPointer { buffer -> Double in
-            guard let start = buffer.baseAddress else { return 0 }
-            var end: UnsafeMutablePointer<CChar>?
-            errno = 0
-            let value = strtod(start, &end)
-            isOutOfRange = errno == ERANGE
-            if let end { length = UnsafePointer(end) - start }
-            return value
-        }
-        guard length > 0 else { return nil }
-        position += length
-        return (value, isOutOfRange)
     }
 }

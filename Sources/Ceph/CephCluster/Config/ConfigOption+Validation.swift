@@ -36,7 +36,7 @@ extension ConfigOption {
             let isName = !text.contains { $0 == "@" || $0 == "/" } && (allowingEmpty || !text.isEmpty)
             return isName ? text : fallback
         case .powerOfTwo:
-            let number = try ConfigNumberReader.number(text, as: UInt64.self)
+            let number = try ConfigValueError.checking(CephNumberText.count(text, as: UInt64.self))
             guard number & (number &- 1) == 0 else {
                 throw ConfigValueError("value must be a power of two")
             }
@@ -48,11 +48,13 @@ extension ConfigOption {
         let text = type == .str ? text : String(text.prefix { $0 != "\0" })
         switch type {
         case .str: return .string(text)
-        case .int: return .int(try ConfigNumberReader.number(text))
-        case .uint: return .uint(try ConfigNumberReader.number(text))
-        case .float: return .float(try ConfigNumberReader.float(text))
+        case .int: return .int(try ConfigValueError.checking(CephNumberText.count(text)))
+        case .uint: return .uint(try ConfigValueError.checking(CephNumberText.count(text)))
+        case .float: return .float(try ConfigValueError.checking(CephNumberText.double(text)))
         case .bool: return .bool(try Self.flag(text))
-        case .size: return .size(try ConfigNumberReader.size(CephNumberText.withShortUnit(text, at: release)))
+        case .size:
+            let size = CephNumberText.withShortUnit(text, at: release)
+            return .size(try ConfigValueError.checking(CephNumberText.bytes(size)))
         case .secs: return .seconds(try Timespan.seconds(text))
         case .millisecs: return .uint(try Self.milliseconds(text))
         case .addr:
@@ -69,7 +71,7 @@ extension ConfigOption {
         switch text.lowercased() {
         case "true": true
         case "false": false
-        default: try ConfigNumberReader.int32(text) != 0
+        default: try ConfigValueError.checking(CephNumberText.int32(text)) != 0
         }
     }
 

@@ -1,3 +1,5 @@
+import CephCommon
+
 /// Parses durations: `90`, `1h 30m`, `2 weeks` (src/common/ceph_time.cc).
 package enum Timespan {
     private static let units: [String: Int64] = {
@@ -23,7 +25,8 @@ package enum Timespan {
             if scanner.isAtEnd { return sum }
             let digits = scanner.take(while: CText.isDigit)
             guard !digits.isEmpty else { throw ConfigValueError("expected digit") }
-            let count = try ConfigNumberReader.count(String(decoding: digits, as: UTF8.self))
+            let number = String(decoding: digits, as: UTF8.self)
+            let count = try ConfigValueError.checking(CephNumberText.integer(number))
             scanner.skipSpaces()
             let name = String(
                 decoding: scanner.take { (0x41...0x5a).contains($0 & 0xdf) }, as: UTF8.self)

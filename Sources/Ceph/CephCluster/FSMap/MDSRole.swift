@@ -31,7 +31,7 @@ extension FSMap {
     /// - Parameter names: the file systems that the caller may see; empty for all.
     public func role(_ text: String, allowed names: [String] = []) throws(RoleError) -> MDSRole {
         let (filesystem, rankText) = try roleParts(text)
-        guard let rank = try? StrictInteger.parse32(rankText), rank >= 0 else {
+        guard let rank = try? CephNumberText.int32(rankText), rank >= 0 else {
             throw .malformed("Invalid rank '\(rankText)'")
         }
         guard filesystem.mdsMap.ranks.contains(rank) else {
@@ -58,7 +58,7 @@ extension FSMap {
 
     /// The file system with this id, else the one with this name.
     public func filesystem(byIDOrName text: some StringProtocol) -> Filesystem? {
-        if let id = try? StrictInteger.parse32(text), let found = filesystems[id] { return found }
+        if let id = try? CephNumberText.int32(text), let found = filesystems[id] { return found }
         return filesystem(named: String(text))
     }
 
@@ -68,7 +68,7 @@ extension FSMap {
         if let role = try? role(text), let gid = filesystems[role.fscid]?.mdsMap.up[role.rank] {
             return gid
         }
-        if let number = try? StrictInteger.parse(text) {
+        if let number = try? CephNumberText.integer(text) {
             let gid = UInt64(bitPattern: number)
             return roles.contains(gid) ? gid : nil
         }

@@ -14,25 +14,36 @@ public enum CephNumberText {
 
     /// `strict_strtoll`: parses a decimal number with optional leading spaces.
     public static func integer(_ text: some StringProtocol) throws(Failure) -> Int64 {
-        let digits = text.drop { " \t\n\u{b}\u{c}\r".contains($0) }
-        let unsigned = digits.first == "+" || digits.first == "-" ? digits.dropFirst() : digits[...]
-        guard !unsigned.isEmpty, unsigned.utf8.allSatisfy({ (0x30...0x39).contains($0) }) else {
+        let signed = Array(text.utf8.drop { $0 == 0x20 || (0x09...0x0d).contains($0) })
+        let hasSign = signed.first == UInt8(ascii: "+") || signed.first == UInt8(ascii: "-")
+        let digits = signed.dropFirst(hasSign ? 1 : 0)
+        guard !digits.isEmpty, digits.allSatisfy({ (0x30...0x39).contains($0) }) else {
             throw Failure("Expected option value to be integer, got '\(text)'")
         }
-        guard let number = Int64(digits) else {
-            throw Failure("The option value '\(text)' seems to be invalid")
+        guard let number = Int64(String(decoding: signed, as: UTF8.self)) else {
+            throw outOfRange(text)
         }
         return number
     }
 
-    /// `strict_strtod`.
+    /// `strict_strtol`: parses a decimal number that fits in 32 bits.
+    public static func int32(_ text: some StringProtocol) throws(Failure) -> Int32 {
+        guard let number = Int32(exactly: try integer(text)) else { throw outOfRange(text) }
+        return number
+    }
+
+    private static func outOfRange(_ text: some StringProtocol) -> Failure {
+        Failure("The option value '\(text)' seems to be invalid")
+    }
+
+    /// `strict_strtod`: parses a floating-point number, and rejects both overflow and underflow.
     public static func double(_ text: String) throws(Failure) -> Double {
         let (value, used, isOutOfRange) = text.withCString { start in
             errno = 0
             var end: UnsafeMutablePointer<CChar>?
             let value = strtod(start, &end)
             let used = end.map { UnsafePointer($0) - start } ?? 0
-            return (value, used, errno == ERANGE && value.isInfinite)
+            return (value, used, errno == ERANGE)
         }
         if isOutOfRange {
             throw Failure("strict_strtod: floating point overflow or underflow parsing '\(text)'")

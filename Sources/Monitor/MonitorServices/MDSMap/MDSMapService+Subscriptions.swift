@@ -57,7 +57,7 @@ extension MDSMapService {
     private func mdsMap(for session: Session, named name: String, in map: FSMap) -> MDSMap? {
         if session.name.type == .mds { return mdsMap(forDaemon: session, in: map) }
         let suffix = name.dropFirst("mdsmap.".count)
-        let wanted = suffix.isEmpty ? map.legacyClientFSCID : try? StrictInteger.parse32(suffix)
+        let wanted = suffix.isEmpty ? map.legacyClientFSCID : try? CephNumberText.int32(suffix)
         return wanted.flatMap { map.filesystems[$0]?.mdsMap }
     }
 

@@ -96,7 +96,7 @@ import Testing
         ("12", 12), (" +7", 7), ("-9223372036854775808", Int64.min), ("9223372036854775807", Int64.max),
     ])
     func `Valid integers are parsed`(_ text: String, _ number: Int64) throws {
-        #expect(try StrictInteger.parse(text) == number)
+        #expect(try CephNumberText.integer(text) == number)
     }
 
     @Test(arguments: [
@@ -106,7 +106,7 @@ import Testing
         ("99999999999999999999", "The option value '99999999999999999999' seems to be invalid"),
     ])
     func `An invalid number is rejected with Ceph's message`(_ text: String, _ message: String) {
-        let error = #expect(throws: StrictInteger.Malformed.self) { try StrictInteger.parse(text) }
+        let error = #expect(throws: CephNumberText.Failure.self) { try CephNumberText.integer(text) }
         #expect(error?.description == message)
     }
 

@@ -99,7 +99,7 @@ struct FSFeatureCommands: MDSMapCommands {
     private func clientFeature(_ text: String, at level: CephRelease) throws -> Int {
         guard !text.isEmpty else { throw CommandError(.invalid, "Missing feature id/name") }
         if let bit = FSFeatures.bit(named: text, at: level) { return bit }
-        guard let number = try? StrictInteger.parse32(text) else {
+        guard let number = try? CephNumberText.int32(text) else {
             throw CommandError(.invalid, "Invalid feature name: \(text)")
         }
         guard FSFeatures.names(at: level).indices.contains(Int(number)) else {

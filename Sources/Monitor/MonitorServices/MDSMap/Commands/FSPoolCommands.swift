@@ -23,7 +23,7 @@ struct FSPoolCommands: MDSMapCommands {
     private func pool(_ call: CommandCall, in map: OSDMap) throws -> Int64 {
         let name = try call.arguments.string("pool") ?? ""
         if let number = map.pool(named: name) { return number }
-        guard let number = try? StrictInteger.parse32(name) else {
+        guard let number = try? CephNumberText.int32(name) else {
             throw CommandError(.noEntry, "pool '\(name)' does not exist")
         }
         return Int64(number)

@@ -62,7 +62,7 @@ struct FSSettingCommands: MDSMapCommands {
         /// - Parameter message: the error message if the value is not an integer; Ceph's usual message if nil.
         func number(_ message: String? = nil) throws -> Int64 {
             do {
-                return try StrictInteger.parse(value)
+                return try CephNumberText.integer(value)
             } catch {
                 throw CommandError(.invalid, message ?? error.description)
             }

@@ -129,7 +129,7 @@ extension RequestOutcome {
 extension CommandArguments {
     /// Parses a boolean command argument.
     static func parseBool(_ text: String) throws -> Bool {
-        switch (text, try? StrictInteger.parse(text)) {
+        switch (text, try? CephNumberText.integer(text)) {
         case ("false", _), ("no", _), (_, 0): return false
         case ("true", _), ("yes", _), (_, 1): return true
         default: throw CommandError(.invalid, "value must be false|no|0 or true|yes|1")
