@@ -85,7 +85,7 @@ extension TicketHolder.Held {
         renewAfter = .zero
         guard !known.validity.isZero else { return }
         let validity = known.validity
-        expires = now.adding(Double(validity.seconds) + Double(validity.nanoseconds) / 1e9)
+        expires = now.adding(validity.inSeconds)
         renewAfter = expires.adding(-Double(validity.seconds) / 4)
     }
 }

@@ -41,7 +41,7 @@ package struct ClusterOverview {
         var formatter = CephFormatter.strict(.json, level: monitor.release)
         formatter.object("") { page in
             page.bool("live", isLive)
-            page.float("time", monitor.environment.now.seconds1970)
+            page.float("time", monitor.environment.now.inSeconds)
             page.string("monitor", monitor.name)
             page.string("host", monitor.committedHostname ?? "")
             page.stream("fsid", monitor.monmap.fsid)

@@ -35,7 +35,7 @@ package struct EventPicture {
         // Lines from peons arrive late, so sort by time.
         let lines = Array(((known?.lines ?? []) + new).sorted { $0.stamp < $1.stamp }.suffix(Self.most))
         self.lines = lines
-        text = Self.text(lines.map { ($0.stamp.seconds1970, "\($0.priority)", $0.message) })
+        text = Self.text(lines.map { ($0.stamp.inSeconds, "\($0.priority)", $0.message) })
     }
 
     /// Creates the picture from an archive's events, oldest first.
@@ -78,9 +78,4 @@ extension CephFormatter {
             $0.float("to", range.upperBound)
         }
     }
-}
-
-extension UTime {
-    /// The time in fractional seconds since 1970, for JavaScript.
-    package var seconds1970: Double { Double(seconds) + Double(nanoseconds) / 1e9 }
 }

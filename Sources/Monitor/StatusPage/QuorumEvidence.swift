@@ -22,7 +22,7 @@ package struct QuorumEvidence {
     /// - Parameter lines: the lines that were committed together.
     package mutating func add(_ lines: [LogEntry]) {
         for line in lines.filter({ $0.name.type == .mon }).sorted(by: { $0.stamp < $1.stamp }) {
-            let time = line.stamp.seconds1970
+            let time = line.stamp.inSeconds
             let isWin = line.message.contains(" is new leader, mons ")
             // Calls for the election that has just ended arrive late, and clocks differ.
             guard isWin || line.message.hasSuffix(" calling monitor election") && time > lastWin + 1 else {
@@ -34,6 +34,6 @@ package struct QuorumEvidence {
             isElecting = !isWin
             if isWin { lastWin = time }
         }
-        confirmed = lines.map(\.stamp).max()?.seconds1970 ?? confirmed
+        confirmed = lines.map(\.stamp).max()?.inSeconds ?? confirmed
     }
 }

@@ -65,7 +65,7 @@ final class AlertEvaluator {
             if snapshot != nil { onSkippedCommits() }
             let now = try ClusterSnapshot(newest.store)
             (snapshot, version) = (now, newest.mark.version)
-            alerts.withLockedValue { $0.evaluate(now, after: before, now: newest.mark.time.seconds1970) }
+            alerts.withLockedValue { $0.evaluate(now, after: before, now: newest.mark.time.inSeconds) }
             save()
         } catch {
             log("alerts are suspended because \(location.path) cannot be read: \(error)")
@@ -85,7 +85,7 @@ final class AlertEvaluator {
             }
             let after = next
             (snapshot, version) = (after, commit.version)
-            alerts.withLockedValue { $0.evaluate(after, after: before, now: commit.time.seconds1970) }
+            alerts.withLockedValue { $0.evaluate(after, after: before, now: commit.time.inSeconds) }
         }
         save()
     }
@@ -93,7 +93,7 @@ final class AlertEvaluator {
     /// Updates the alerts that concern the follower itself.
     func evaluateFollower(outage: String?, writeFailure: String? = nil) {
         alerts.withLockedValue {
-            $0.evaluateFollower(outage: outage, writeFailure: writeFailure, now: UTime.now.seconds1970)
+            $0.evaluateFollower(outage: outage, writeFailure: writeFailure, now: UTime.now.inSeconds)
         }
         save()
     }

@@ -93,7 +93,7 @@ struct AlertState: Codable, Equatable, Sendable {
         update(AlertRules.conditions(snapshot, mapSizeBefore: map.size) + kept, now)
         // An audit log entry is slightly older than the change that it caused.
         let earliest = old == nil ? 0 : time - 60
-        findCauses(snapshot.commands.filter { $0.time.seconds1970 >= earliest }, now)
+        findCauses(snapshot.commands.filter { $0.time.inSeconds >= earliest }, now)
         time = now
     }
 

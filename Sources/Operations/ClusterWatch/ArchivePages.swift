@@ -83,7 +83,7 @@ final class ArchivePages: Sendable {
 
     private func timelineData(_ request: WebRequest) -> [UInt8] {
         let timeline = timeline.withLockedValue { $0 }
-        let newest = live.map { max($0.current.time, .now).seconds1970 } ?? timeline.end
+        let newest = live.map { max($0.current.time, .now).inSeconds } ?? timeline.end
         let from = request.time("from") ?? timeline.begin ?? newest - 3600
         let to = request.time("to") ?? newest
         return timeline.json(from: min(from, to - 1), to: to, newest: newest, silentUntil: live?.silentUntil)

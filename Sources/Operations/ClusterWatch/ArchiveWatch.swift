@@ -149,7 +149,7 @@ package final class ArchiveWatch: Sendable {
     private func sendNext(to webhook: Webhook, after pause: TimeAmount, failures: Int) {
         sending.scheduleTask(in: pause) { [self] in
             var failures = failures
-            while let notice = alerts.withLockedValue({ $0.next(at: UTime.now.seconds1970) }) {
+            while let notice = alerts.withLockedValue({ $0.next(at: UTime.now.inSeconds) }) {
                 do {
                     try webhook.post(notice.message(of: alerts.withLockedValue { $0.cluster }))
                     alerts.withLockedValue { $0.sent(notice) }
@@ -161,7 +161,7 @@ package final class ArchiveWatch: Sendable {
                             "the webhook rejected the alert \(notice.alert.kind.rawValue): \(error); retrying it later"
                         )
                     }
-                    alerts.withLockedValue { $0.rejected(notice, at: UTime.now.seconds1970) }
+                    alerts.withLockedValue { $0.rejected(notice, at: UTime.now.inSeconds) }
                 } catch {
                     if failures == 0 { log("cannot deliver an alert to the webhook: \(error); retrying") }
                     failures += 1

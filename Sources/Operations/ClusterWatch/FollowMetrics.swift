@@ -25,8 +25,8 @@ enum FollowMetrics {
                 [" \(follower.version)"])
             add(
                 "last_commit_timestamp_seconds", "Time of the newest commit.",
-                [" \(follower.time.seconds1970)"])
-            let age = max(0, UTime.now.seconds1970 - follower.time.seconds1970)
+                [" \(follower.time.inSeconds)"])
+            let age = max(0, UTime.now.inSeconds - follower.time.inSeconds)
             add("last_commit_age_seconds", "Age of the newest commit.", [" \(age)"])
         }
         add(

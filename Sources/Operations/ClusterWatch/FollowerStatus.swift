@@ -63,10 +63,3 @@ final class FollowerStatus: Sendable {
         return "the monitors have no quorum: nothing has been committed for a minute"
     }
 }
-
-extension UTime {
-    static var now: UTime {
-        let time = SystemClock.wall
-        return UTime(seconds: UInt32(truncatingIfNeeded: time.seconds), nanoseconds: UInt32(time.nanoseconds))
-    }
-}

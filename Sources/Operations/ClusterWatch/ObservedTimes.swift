@@ -42,8 +42,8 @@ struct ObservedTimes: Sendable {
         let newest = [archiveEnd, liveCommits?.upperBound].compactMap(\.self).max()
         let all = archived + pause(archiveEnd, liveCommits?.lowerBound) + live + pause(newest, now)
         var joined: [ClosedRange<Double>] = []
-        for time in all where time.to.seconds1970 > from && time.from.seconds1970 < to {
-            var range = time.from.seconds1970...time.to.seconds1970
+        for time in all where time.to.inSeconds > from && time.from.inSeconds < to {
+            var range = time.from.inSeconds...time.to.inSeconds
             if let last = joined.last, abs(range.lowerBound - last.upperBound) < (to - from) / 1000 {
                 range = min(last.lowerBound, range.lowerBound)...range.upperBound
                 joined.removeLast()

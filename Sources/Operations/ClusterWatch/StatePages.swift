@@ -83,21 +83,21 @@ final class StatePages {
         // commit.
         let now = time ?? (live == nil ? state.mark.time : max(state.mark.time, .now))
         let monitor = try Monitor.offline(store: state.store, name: nil, now: now)
-        let events = timeline.events(until: now.seconds1970).map { ($0.time, $0.level, $0.text) }
+        let events = timeline.events(until: now.inSeconds).map { ($0.time, $0.level, $0.text) }
         let silentUntil = live?.silentUntil
         let pauses = timeline.observed.unobserved(
-            from: events.first?.0 ?? 0, to: now.seconds1970, silentUntil: silentUntil)
+            from: events.first?.0 ?? 0, to: now.inSeconds, silentUntil: silentUntil)
         var picture = ClusterOverview(
             of: monitor, events: EventPicture(described: events, unobserved: pauses))
         let unobserved =
             time == nil
             ? silentUntil.flatMap { UnobservedTime(from: state.mark.time, to: $0) } : state.unobserved
-        picture.unobservedNow = unobserved.map { $0.from.seconds1970...$0.to.seconds1970 }
+        picture.unobservedNow = unobserved.map { $0.from.inSeconds...$0.to.inSeconds }
         picture.isLive = false
         picture.storeBytes = Archive.size(of: location.path)
         picture.moment = PictureMoment(
-            made: state.mark.time.seconds1970,
-            newest: try archive.lastCommit?.time.seconds1970 ?? now.seconds1970, version: state.mark.version,
+            made: state.mark.time.inSeconds,
+            newest: try archive.lastCommit?.time.inSeconds ?? now.inSeconds, version: state.mark.version,
             doubt: state.warning, isFollowed: live != nil, trouble: live?.outage)
         return picture.json
     }

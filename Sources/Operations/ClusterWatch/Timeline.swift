@@ -25,8 +25,8 @@ struct Timeline: Sendable {
 
     /// Reads an archive's entire history, which can be slow.
     init(reading archive: Archive) throws {
-        begin = try archive.firstTime?.seconds1970
-        end = try archive.lastCommit?.time.seconds1970 ?? 0
+        begin = try archive.firstTime?.inSeconds
+        end = try archive.lastCommit?.time.inSeconds ?? 0
         gaps = try archive.gaps()
         observed.read(try archive.unobservedTimes(), until: try archive.lastCommit?.time)
         let services = [StorePrefix.monMap, StorePrefix.osdMap, StorePrefix.mdsMap, StorePrefix.log]
@@ -60,7 +60,7 @@ struct Timeline: Sendable {
     private mutating func insert(_ event: HistoryEvent) {
         // Not the maximum: versions go back after a recovery.
         newestVersions[event.service] = event.version
-        if event.service == StorePrefix.log, let time = event.time?.seconds1970 {
+        if event.service == StorePrefix.log, let time = event.time?.inSeconds {
             for line in event.changes {
                 let level = String(line.prefix { $0 != " " })
                 health.add(String(line.dropFirst(level.count + 1)), level: level, at: time)
@@ -104,10 +104,10 @@ struct Timeline: Sendable {
             line.float("from", from)
             line.float("to", to)
             line.array("gaps") { list in
-                for gap in gaps where gap.to.seconds1970 > from && gap.from.seconds1970 < to {
+                for gap in gaps where gap.to.inSeconds > from && gap.from.inSeconds < to {
                     list.object("gap") {
-                        $0.float("from", gap.from.seconds1970)
-                        $0.float("to", gap.to.seconds1970)
+                        $0.float("from", gap.from.inSeconds)
+                        $0.float("to", gap.to.inSeconds)
                         $0.int("versions", gap.versions)
                     }
                 }

@@ -23,7 +23,7 @@ struct TimelineItem: Sendable, Equatable {
 
     /// The items for a history event.
     static func items(of event: HistoryEvent) -> [TimelineItem] {
-        guard let time = event.time?.seconds1970 else { return [] }
+        guard let time = event.time?.inSeconds else { return [] }
         func item(_ row: Row, _ level: String, _ text: String) -> TimelineItem {
             TimelineItem(time: time, row: row, level: level, text: text)
         }

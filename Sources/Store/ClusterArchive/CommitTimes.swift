@@ -31,18 +31,17 @@ package struct CommitTimes {
     ///   - uptime: the monotonic clock in seconds, here and in all methods.
     package init(after last: UTime, wall: UTime, uptime: Double) {
         self.last = last
-        offset = Self.seconds(wall) - uptime
+        offset = wall.inSeconds - uptime
     }
 
     /// The estimate of the cluster's time.
     package func now(uptime: Double) -> UTime {
-        let time = min(max(0, uptime + offset), Double(UInt32.max))
-        return UTime(seconds: UInt32(time), nanoseconds: UInt32((time - time.rounded(.down)) * 1e9))
+        UTime(span: uptime + offset)
     }
 
     /// Whether the archive's newest commit is dated in the cluster's future. Only a new segment can go back in time.
     package func isArchiveAhead(uptime: Double) -> Bool {
-        isConfirmed && Self.seconds(last) > uptime + offset + 600
+        isConfirmed && last.inSeconds > uptime + offset + 600
     }
 
     /// The times of commits that arrived together.
@@ -80,13 +79,13 @@ package struct CommitTimes {
         if isArchiveAhead(uptime: uptime) { last = .zero }
         var time = now(uptime: uptime)
         // Either the cluster is idle or the local clock is wrong. The timestamp is right in both cases.
-        if !isConfirmed, let stamp, abs(Self.seconds(time) - Self.seconds(stamp)) > Self.lag { time = stamp }
+        if !isConfirmed, let stamp, abs(time.inSeconds - stamp.inSeconds) > Self.lag { time = stamp }
         last = max(last, time)
         return last
     }
 
     private mutating func correct(by stamp: UTime, uptime: Double, isLive: Bool) {
-        let error = Self.seconds(stamp) - uptime - offset
+        let error = stamp.inSeconds - uptime - offset
         lateStamps = isLive && error < -Self.lag ? lateStamps + 1 : 0
         // Log lines that waited for an election are old too, so one late timestamp does not set a confirmed clock back.
         if error > 0 || lateStamps >= (isConfirmed ? 3 : 1) {
@@ -97,7 +96,7 @@ package struct CommitTimes {
     }
 
     private mutating func mustWait(uptime: Double) -> Bool {
-        guard !isConfirmed, abs(uptime + offset - Self.seconds(last)) > 6 * Self.lag else { return false }
+        guard !isConfirmed, abs(uptime + offset - last.inSeconds) > 6 * Self.lag else { return false }
         let since = waitingSince ?? uptime
         waitingSince = since
         return uptime - since < Self.longestWait
@@ -115,9 +114,5 @@ package struct CommitTimes {
             }
         }
         return (stamps + [PaxosOrder.latestStamp(in: maps)].compactMap(\.self)).max()
-    }
-
-    private static func seconds(_ time: UTime) -> Double {
-        Double(time.seconds) + Double(time.nanoseconds) / 1e9
     }
 }

@@ -130,7 +130,7 @@ struct AlertTests {
         let snapshot = try ClusterSnapshot(cluster.environment.memory)
         var alerts = AlertState()
         alerts.hasWebhook = true
-        let start = cluster.now.seconds1970
+        let start = cluster.now.inSeconds
         func flags(after seconds: Double) -> [AlertState.Notice] {
             alerts.evaluate(snapshot, after: snapshot, now: start + seconds)
             return alerts.waiting.filter { $0.alert.kind == .flag }

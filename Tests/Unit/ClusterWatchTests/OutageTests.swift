@@ -29,7 +29,7 @@ import Testing
     }
 
     private func unobserved(_ line: Timeline, silentUntil now: UTime? = nil) throws -> [[Int]] {
-        let origin = start.seconds1970
+        let origin = start.inSeconds
         let json = line.json(from: origin - 100, to: origin + 1000, newest: origin + 1000, silentUntil: now)
         return try #require(object(json)["unobserved"] as? [[String: Double]]).map { range in
             ["from", "to"].map { Int(((range[$0] ?? 0) - origin).rounded()) }
@@ -40,7 +40,7 @@ import Testing
         let line = try Timeline(reading: Archive(path: cluster.path))
         let pages = StatePages(ArchiveLocation(cluster.path, nil), live: nil)
         for (offset, isUnknown) in [(-2.0, false), (50, true), (102, false), (500, true)] {
-            let page = try object(pages.page(at: start.seconds1970 + offset, line))
+            let page = try object(pages.page(at: start.inSeconds + offset, line))
             let status = (page["health"] as? [String: Any])?["status"] as? String
             #expect((status == "unknown") == isUnknown, "\(offset)")
             #expect((page["unobservedNow"] != nil) == isUnknown, "\(offset)")

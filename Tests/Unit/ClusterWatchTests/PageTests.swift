@@ -24,7 +24,7 @@ import WebPort
     @Test func `The page for a time has the pools of that time`() throws {
         try cluster.ask(#"{"prefix":"osd pool create","pool":"first","pg_num":8}"#)
         try cluster.record()
-        let between = cluster.now.seconds1970
+        let between = cluster.now.inSeconds
         try cluster.environment.advance(by: .seconds(60))
         try cluster.ask(#"{"prefix":"osd pool create","pool":"second","pg_num":8}"#)
         try cluster.record()
@@ -74,7 +74,7 @@ import WebPort
         try cluster.ask(#"{"prefix":"osd pool create","pool":"x","pg_num":8}"#)
         try cluster.say("Health check failed: 1 full osd(s) (OSD_FULL)", level: .error)
         try cluster.record()
-        let before = cluster.now.seconds1970
+        let before = cluster.now.inSeconds
         for value in 0..<5 {
             try cluster.ask(#"{"prefix":"config-key set","key":"a","val":"\#(value)"}"#)
             try cluster.environment.advance(by: .seconds(10))
@@ -82,7 +82,7 @@ import WebPort
         try cluster.copyAll()
         let line = try Timeline(reading: Archive(path: cluster.path))
         #expect(line.gaps.count == 1)
-        #expect(line.gaps.first.map { $0.versions >= 5 && $0.from.seconds1970 <= before } ?? false)
+        #expect(line.gaps.first.map { $0.versions >= 5 && $0.from.inSeconds <= before } ?? false)
         #expect(line.status(at: before) == .error)
         let json = try object(line.json(from: before - 60, to: before + 60, newest: before + 60))
         let marks = try #require(json["marks"] as? [[String: Any]])

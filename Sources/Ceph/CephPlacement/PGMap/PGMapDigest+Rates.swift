@@ -38,7 +38,7 @@ extension PGMapDigest {
         /// Negative changes count as none.
         init(_ delta: PoolStat, over span: UTime) {
             sum = delta.positive.stats.sum
-            seconds = span.asSeconds
+            seconds = span.inSeconds
         }
 
         /// A count per second, rounded down.

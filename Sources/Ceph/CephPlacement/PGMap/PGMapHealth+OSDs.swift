@@ -164,12 +164,3 @@ extension PGMapHealth {
         add(code, "\(late.count) pgs not \(what) in time", detail: detail, count: late.count)
     }
 }
-
-extension UTime {
-    /// Creates a duration from seconds.
-    fileprivate init(span: Double) {
-        let whole = UInt64(saturating: span)
-        let fraction = UInt64(saturating: (span - Double(whole)) * 1_000_000_000)
-        self.init(seconds: UInt32(clamping: whole), nanoseconds: UInt32(clamping: min(fraction, 999_999_999)))
-    }
-}

@@ -28,7 +28,7 @@ final class LivePage {
     }
 
     private func sample() {
-        let now = monitor.environment.now.seconds1970
+        let now = monitor.environment.now.inSeconds
         history.sample(monitor.paxos.counters.commitLatency.total, at: now)
         if monitor.isInQuorum { lastQuorum = now }
     }

@@ -54,7 +54,7 @@ final class Graylog: Sendable {
         send(to: server) { message in
             message.string("short_message", line.text)
             message.string("_app", "ceph")
-            message.unquoted("timestamp", line.time.inSeconds)
+            message.unquoted("timestamp", line.time.decimalSeconds)
             message.int("_thread", line.thread)
             message.int("_level", line.level)
             message.string("_subsys_name", line.subsystem.rawValue)
@@ -67,7 +67,7 @@ final class Graylog: Sendable {
     func write(_ entry: LogEntry, channel: String, to server: Server) {
         send(to: server) { message in
             message.string("short_message", LogText.line(entry.message))
-            message.unquoted("timestamp", entry.stamp.inSeconds)
+            message.unquoted("timestamp", entry.stamp.decimalSeconds)
             message.string("_app", "ceph")
             message.stream("name", entry.name)
             message.string("_who", entry.graylogSender)
@@ -142,7 +142,7 @@ final class Graylog: Sendable {
 
 extension UTime {
     /// The time in seconds with six decimals, such as `1798089163.644720`.
-    fileprivate var inSeconds: String {
+    fileprivate var decimalSeconds: String {
         let microseconds = String(nanoseconds / 1000)
         return
             "\(seconds).\(String(repeating: "0", count: max(0, 6 - microseconds.utf8.count)))\(microseconds)"

@@ -61,7 +61,7 @@ struct Report: ParsableCommand {
             store: warning == nil ? reader : repairedCopy(store.directory, scratch), name: name, now: now)
         var picture = ClusterOverview(of: monitor)
         picture.isLive = false
-        picture.unobservedNow = unobserved.map { $0.from.seconds1970...$0.to.seconds1970 }
+        picture.unobservedNow = unobserved.map { $0.from.inSeconds...$0.to.inSeconds }
         picture.storeBytes = files.bytes
         picture.findings = found.filter { $0.severity != .info }.map { finding in
             (

@@ -124,8 +124,8 @@ package struct Blame {
         let (before, after): (UInt32, UInt32) = change.isTimeEstimated ? (60, 60) : (0, 30)
         let position = order.position(of: subject.service, change.version)
         let near = trail.commands(
-            from: UTime(seconds: time.seconds &- min(before, time.seconds), nanoseconds: time.nanoseconds),
-            to: UTime(seconds: time.seconds &+ after, nanoseconds: time.nanoseconds)
+            from: time.advanced(by: .seconds(-Int64(before))),
+            to: time.advanced(by: .seconds(after))
         ).filter { command in
             let line = order.position(of: StorePrefix.log, command.version)
             return line == 0 || position == 0 || line > position

@@ -42,8 +42,7 @@ package struct TypedTime: Hashable, Sendable {
         guard text.utf8.count >= 9, text.utf8.allSatisfy({ (0x30...0x39).contains($0) || $0 == 0x2e }),
             let seconds = Double(text), seconds < 4.2e9
         else { return nil }
-        let whole = seconds.rounded(.down)
-        return UTime(seconds: UInt32(whole), nanoseconds: UInt32((seconds - whole) * 1e9))
+        return UTime(span: seconds)
     }
 
     private static func time(_ seconds: Int, _ nanoseconds: Int) -> UTime? {

@@ -4,33 +4,7 @@ import CephEncoding
     import Glibc
 #endif
 
-// Arithmetic on times and durations, which wraps on overflow like Ceph's unsigned fields.
 extension UTime {
-    private static let second: UInt32 = 1_000_000_000
-
-    /// This time or duration minus `other`.
-    package func minus(_ other: UTime) -> UTime {
-        var result = UTime(seconds: seconds &- other.seconds, nanoseconds: nanoseconds)
-        if nanoseconds < other.nanoseconds {
-            result.seconds &-= 1
-            result.nanoseconds &+= Self.second
-        }
-        result.nanoseconds &-= other.nanoseconds
-        return result
-    }
-
-    /// This time or duration plus `other`.
-    package func plus(_ other: UTime) -> UTime {
-        let nanoseconds = UInt64(nanoseconds) + UInt64(other.nanoseconds)
-        let carry = UInt32(truncatingIfNeeded: nanoseconds / UInt64(Self.second))
-        return UTime(
-            seconds: seconds &+ other.seconds &+ carry, nanoseconds: UInt32(nanoseconds % UInt64(Self.second))
-        )
-    }
-
-    /// The duration in seconds.
-    package var asSeconds: Double { Double(seconds) + Double(nanoseconds) / Double(Self.second) }
-
     /// As C's `ctime`, in UTC: `Mon Apr 12 11:13:22 2021`.
     package var asctime: String {
         var time = time_t(seconds)
@@ -46,7 +20,7 @@ extension UTime {
     /// `42m`, `3d`.
     public var roughly: String {
         if seconds < 2 {
-            return CephNumber.general(Double(Float(asSeconds))) + "s"
+            return CephNumber.general(Double(Float(inSeconds))) + "s"
         }
         let days = seconds / 86400
         let units: [(enough: Bool, number: UInt32, name: String)] = [
