@@ -1,4 +1,5 @@
 import CephAuth
+import CephCluster
 import CephEncoding
 import CephMessages
 import NIOCore
@@ -358,7 +359,7 @@ final class ConnectionHandler: ChannelInboundHandler {
     }
 
     private func write(_ batch: OutgoingBatch) throws(WireError) {
-        if batch.hasKeepalive { try wire.writeKeepalive(at: Messenger.now()) }
+        if batch.hasKeepalive { try wire.writeKeepalive(at: UTime.now) }
         let (now, name) = (NIODeadline.now(), messenger.name)
         for sent in batch.messages {
             counters.queueing.add(Duration(now - sent.item.queued))

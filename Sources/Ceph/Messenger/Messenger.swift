@@ -232,10 +232,4 @@ package final class Messenger: Sendable {
     func log(_ level: Int, _ line: @autoclosure () -> String) {
         if level <= configuration.logLevel, let log = configuration.log { log(level, line()) }
     }
-
-    /// The wall-clock time, for keepalives and tickets.
-    package static func now() -> UTime {
-        let time = SystemClock.wall
-        return UTime(seconds: UInt32(truncatingIfNeeded: time.seconds), nanoseconds: UInt32(time.nanoseconds))
-    }
 }

@@ -167,7 +167,7 @@ package final class DaemonEnvironment: Environment {
 
     // MARK: Time
 
-    package var now: UTime { SystemTime.now }
+    package var now: UTime { UTime.now }
 
     package var monotonicTime: Duration { SystemClock.monotonic - started }
 

@@ -1,3 +1,5 @@
+import CephCluster
+import CephEncoding
 import Synchronization
 
 /// The daemon's background tasks whose last attempt has failed. They are in `ceph health` until an attempt succeeds.
@@ -21,7 +23,7 @@ final class FailingTasks: Sendable {
     /// - Parameter description: starts with "cannot", and has the cause and the fix.
     func failed(_ task: Task, _ description: String) {
         let previous = failures.withLock { $0.updateValue(description, forKey: task) }
-        if previous != description { log.write(-1, .none, description, at: SystemTime.now) }
+        if previous != description { log.write(-1, .none, description, at: UTime.now) }
     }
 
     func isFailing(_ task: Task) -> Bool { failures.withLock { $0[task] != nil } }

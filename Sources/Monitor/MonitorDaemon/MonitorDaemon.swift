@@ -164,7 +164,7 @@ package final class MonitorDaemon: @unchecked Sendable {
         let limiter = LogLimiter(linesPerSecond: 50)
         settings.logLevel = 0
         settings.log = { [log] level, line in
-            for line in limiter.admit(line, at: .now()) { log.write(level, .mon, line, at: SystemTime.now) }
+            for line in limiter.admit(line, at: .now()) { log.write(level, .mon, line, at: UTime.now) }
         }
         return settings
     }

@@ -94,7 +94,7 @@ enum MonitorKeyring {
 
     private static func newKey(_ kind: CryptoKey.Kind) -> CryptoKey {
         var generator = SystemRandomNumberGenerator()
-        return .generate(kind, now: SystemTime.now, using: &generator)
+        return .generate(kind, now: UTime.now, using: &generator)
     }
 }
 

@@ -18,7 +18,7 @@ package struct RescuePlan {
     package init(_ sources: RecoverySources, members: [String], dataDirectory: String) throws {
         var inputs = sources.inputs
         inputs.members = Self.parse(members, dataDirectory: dataDirectory)
-        inputs.now = Self.now
+        inputs.now = UTime(seconds: UTime.now.seconds)
         var rescue = try Rescue(inputs)
         hasNewAdminKey = rescue.ensureAdministrator(Self.newKey(rescue.kindOfNewKeys))
         // A monitor prefers the key in its store, which a rotation has made newer than some keyrings.
@@ -39,11 +39,9 @@ package struct RescuePlan {
         }
     }
 
-    private static var now: UTime { UTime(seconds: UInt32(clamping: Int(Date().timeIntervalSince1970))) }
-
     private static func newKey(_ kind: CryptoKey.Kind) -> CryptoKey {
         var random = SystemRandomNumberGenerator()
-        return .generate(kind, now: now, using: &random)
+        return .generate(kind, now: UTime(seconds: UTime.now.seconds), using: &random)
     }
 
     /// Splits a list at its commas, except for those inside an address vector in brackets.

@@ -5,7 +5,6 @@ import FoundationEssentials
 import NIOConcurrencyHelpers
 import NIOCore
 import StatusPage
-import SystemSupport
 
 /// The follower's progress, shared between threads.
 final class FollowerStatus: Sendable {

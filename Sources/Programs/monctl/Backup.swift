@@ -1,4 +1,5 @@
 import ArgumentParser
+import CephCluster
 import CephCommon
 import CephEncoding
 import ClusterArchive
@@ -112,10 +113,10 @@ struct Backup: AsyncParsableCommand {
     ) async throws
         -> BackupReport
     {
-        let writer = try BackupWriter(path: to, encryption, time: Self.now)
+        let writer = try BackupWriter(path: to, encryption, time: UTime.now)
         let copy = try await download(cluster, into: writer.append)
         Terminal.progress("verifying the snapshot", whileIdle: true)
-        let result = try writer.finish(version: copy.version, time: Self.now, keeping: policy)
+        let result = try writer.finish(version: copy.version, time: UTime.now, keeping: policy)
         for warning in result.warnings { Terminal.note("warning: \(warning)") }
         var report = BackupReport(path: to, label: result.label, size: result.size, storeSize: copy.bytes)
         report.earlier = try SnapshotSeries(to).earlier
@@ -132,9 +133,9 @@ struct Backup: AsyncParsableCommand {
         // If the reader exits, the monitor's copy must still be read to its end.
         signal(SIGPIPE, SIG_IGN)
         let name = stream.path
-        let writer = try SnapshotWriter(to: stream, encryption, time: Self.now)
+        let writer = try SnapshotWriter(to: stream, encryption, time: UTime.now)
         let copy = try await download(cluster, into: writer.append)
-        let label = try writer.finish(version: copy.version, time: Self.now)
+        let label = try writer.finish(version: copy.version, time: UTime.now)
         return BackupReport(path: name, label: label, size: writer.size, storeSize: copy.bytes)
     }
 
@@ -143,10 +144,5 @@ struct Backup: AsyncParsableCommand {
     {
         Terminal.progress("copying the store", whileIdle: true)
         return try await StoreDownload.run(cluster, callbacks: .standard) { try write($0) }
-    }
-
-    private static var now: UTime {
-        let time = SystemClock.wall
-        return UTime(seconds: UInt32(clamping: time.seconds), nanoseconds: UInt32(time.nanoseconds))
     }
 }

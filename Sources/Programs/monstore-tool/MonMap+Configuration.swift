@@ -26,7 +26,7 @@ extension MonMap {
         guard names.isEmpty || names.count == hosts.count else {
             throw unusable("mon_host lists \(hosts.count) monitors, but \(names.count) names were given")
         }
-        created = UTime(seconds: UInt32(clamping: Int(Date().timeIntervalSince1970)))
+        created = UTime(seconds: UTime.now.seconds)
         lastChanged = created
         for (index, host) in hosts.enumerated() {
             let letter = String(UnicodeScalar(UInt8(ascii: "a") + UInt8(index % 26)))

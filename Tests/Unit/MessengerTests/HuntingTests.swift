@@ -257,7 +257,7 @@ import Testing
         let hunt = Hunt([a, b])
         let session = try hunt.open()
         session.state.withLockedValue {
-            $0.lastKeepaliveAcknowledgement = UTime(seconds: Messenger.now().seconds - age)
+            $0.lastKeepaliveAcknowledgement = UTime(seconds: UTime.now.seconds - age)
         }
         hunt.loop.advanceTime(by: .seconds(10))
         #expect(session.isClosed == isLeft)

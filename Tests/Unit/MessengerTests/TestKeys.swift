@@ -10,7 +10,7 @@ import SeededRandom
 /// A cluster's keys, with auth clients and servers that use them.
 final class TestKeys: Sendable {
     static let admin = AuthEntityName(.client, "admin")
-    static var now: UTime { Messenger.now() }
+    static var now: UTime { UTime.now }
 
     let policy: AuthPolicy
     let keys: KeyServer

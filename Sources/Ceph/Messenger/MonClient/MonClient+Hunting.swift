@@ -199,7 +199,7 @@ extension MonClient {
         loop.scheduleTask(in: configuration.pingInterval) { [weak self] in
             guard let self, self.connection == connection else { return }
             let acknowledged = connection.lastKeepaliveAcknowledgement
-            let silence = Int64(Messenger.now().seconds) - Int64(acknowledged.seconds)
+            let silence = Int64(UTime.now.seconds) - Int64(acknowledged.seconds)
             let isSilent =
                 acknowledged.isZero
                 ? NIODeadline.now() - opened > self.configuration.pingTimeout

@@ -65,7 +65,7 @@ package final class MonClient: Sendable {
         loop = group.next()
         auth = KeyringAuthClient(
             name: configuration.name, keyring: configuration.keyring, wanted: configuration.services,
-            policy: configuration.policy, now: { Messenger.now() })
+            policy: configuration.policy, now: { UTime.now })
         state = NIOLockedValueBox(State(subscriptions: configuration.subscriptions))
         var messenger = MessengerConfiguration(
             name: EntityName(configuration.name.type, configuration.number),

@@ -1,4 +1,5 @@
 import CephAuth
+import CephCluster
 import CephEncoding
 import CephMessages
 import NIOCore
@@ -30,7 +31,7 @@ package struct MonitorPing: Sendable {
     package func makeMessenger(on loop: any EventLoop, dispatcher: any Dispatcher) -> Messenger {
         let auth = KeyringAuthClient(
             name: configuration.name, keyring: configuration.keyring, policy: configuration.policy,
-            now: { Messenger.now() })
+            now: { UTime.now })
         var settings = MessengerConfiguration(
             name: EntityName(configuration.name.type, -1), nonce: .random(in: 1...UInt32.max),
             policies: .client, authClient: auth)

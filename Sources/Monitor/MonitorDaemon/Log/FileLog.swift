@@ -178,12 +178,12 @@ final class FileLog: DaemonLog {
     }
 
     /// Logs a line about the process itself, outside any subsystem.
-    func note(_ line: String, level: Int = 0) { write(level, .none, line, at: SystemTime.now) }
+    func note(_ line: String, level: Int = 0) { write(level, .none, line, at: UTime.now) }
 
     /// Writes an error only to the log file, for callers that print it to standard error themselves.
     func writeToFileOnly(_ text: String) {
         let line = RecentLines.Line(
-            time: SystemTime.now, thread: UInt64(pthread_self()), level: -1, subsystem: .none,
+            time: UTime.now, thread: UInt64(pthread_self()), level: -1, subsystem: .none,
             text: LogText.line(text))
         let text = formatted(line, settings.withLockedValue { $0 })
         files.withLockedValue { $0.own?.write(text.cephBytes) }

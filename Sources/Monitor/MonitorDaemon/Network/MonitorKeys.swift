@@ -45,7 +45,7 @@ final class KeySnapshot: Sendable {
     {
         let stock = GlobalIDStock()
         var environment = MonitorAuthServer.Environment(
-            now: { SystemTime.now }, random: .system, policy: { self.currentPolicy },
+            now: { UTime.now }, random: .system, policy: { self.currentPolicy },
             keys: { self.keys.withLockedValue { $0 } },
             allocateGlobalID: { use in
                 if let id = stock.take(at: .now()) { return use(id) }

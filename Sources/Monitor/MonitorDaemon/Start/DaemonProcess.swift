@@ -1,4 +1,6 @@
 import BuildIdentity
+import CephCluster
+import CephEncoding
 import FoundationEssentials
 import Glibc
 import Monitor
@@ -109,7 +111,7 @@ final class DaemonProcess: Sendable {
             log.note("*** \(failure) ***")
             log.dumpRecent()
             do {
-                try crashes?.write(failure, at: SystemTime.now)
+                try crashes?.write(failure, at: UTime.now)
             } catch {
                 log.note("cannot write a report for 'ceph crash': \(error)")
             }

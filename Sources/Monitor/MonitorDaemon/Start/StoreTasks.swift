@@ -97,7 +97,7 @@ enum StoreTasks {
 
     /// Records when and by which version the store was created, which `mon metadata` shows since Ceph 18.
     private static func writeOrigin(_ version: ProgramVersion, to directory: String) throws {
-        let now = "\(SystemTime.now)".replacing("+0000", with: "Z")
+        let now = "\(UTime.now)".replacing("+0000", with: "Z")
         try MonitorDataDirectory.write("\(now)\n", to: "\(directory)/created_at")
         try MonitorDataDirectory.write("\(version.pretty)\n", to: "\(directory)/ceph_version_when_created")
     }

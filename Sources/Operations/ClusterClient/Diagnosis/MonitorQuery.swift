@@ -31,7 +31,7 @@ struct MonitorQuery: Sendable {
         let connection = messenger.connect(to: EntityAddressVector(addresses), type: .mon)
         loop.scheduleTask(in: .seconds(3)) { sink.finish() }
         var (report, commands, asked) = (
-            MonitorReport(), isThorough ? MonitorReport.commands[...] : [], Self.now
+            MonitorReport(), isThorough ? MonitorReport.commands[...] : [], UTime.now.inSeconds
         )
         connection.send(MessageEnvelope(MPing()))
         for await event in events {
@@ -43,12 +43,12 @@ struct MonitorQuery: Sendable {
             report.isAuthenticated =
                 if case .client = credentials { connection.isV2 && !configuration.keyring.keys.isEmpty } else
                 { true }
-            report.take(json, asked: asked, answered: Self.now)
+            report.take(json, asked: asked, answered: UTime.now.inSeconds)
             if !connection.isV2, report.status?.hasV2Address == true {
                 commands.removeAll { $0 == MonitorReport.recentRequests }
             }
             guard report.isAuthenticated, let command = commands.popFirst() else { break }
-            asked = Self.now
+            asked = UTime.now.inSeconds
             let fsid = report.status.flatMap { CephUUID($0.monmap.fsid) } ?? .zero
             connection.send(
                 MessageEnvelope(
@@ -59,8 +59,6 @@ struct MonitorQuery: Sendable {
         await messenger.shutdown()
         return report
     }
-
-    static var now: Double { Date().timeIntervalSince1970 }
 
     private func makeMessenger(_ credentials: Credentials, _ loop: any EventLoop, _ listener: Listener)
         -> Messenger

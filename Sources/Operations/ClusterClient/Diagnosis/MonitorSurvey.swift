@@ -153,7 +153,7 @@ struct MonitorSurvey: Sendable {
         async let asClient = known.addresses.mapConcurrently { await query.ask([$0], as: .client) }
         async let status = host.ask(known.local, "mon_status")
         // The admin socket reports counters even while a slow disk holds up all messages.
-        async let counters = host.ask(known.local, "perf dump").map { ($0, MonitorQuery.now) }
+        async let counters = host.ask(known.local, "perf dump").map { ($0, UTime.now.inSeconds) }
         var (monitor, asMonitor, local) = (known, MonitorReport(), MonitorReport())
         if let credentials, !known.addresses.isEmpty {
             asMonitor = await query.ask(known.addresses, as: credentials)

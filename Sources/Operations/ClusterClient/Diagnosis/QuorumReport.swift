@@ -53,7 +53,7 @@ struct QuorumReport: Sendable {
                 let log = try await client.command(#"{"prefix":"log last","num":200,"format":"json"}"#)
                 return QuorumReport(
                     health: Data(health.output.readableBytesView), log: Data(log.output.readableBytesView),
-                    now: MonitorQuery.now)
+                    now: UTime.now.inSeconds)
             }.value ?? nil
         }
         return reports.lazy.compactMap(\.self).first

@@ -8,7 +8,6 @@ import FoundationEssentials
 import Messenger
 import MonitorStore
 import NIOCore
-import SystemSupport
 
 /// A connection on which a monitor provides its store as it does for a joining monitor (`MMonSync`), authenticated with the
 /// `mon.` key. This causes no election, and clients do not notice it.
@@ -158,7 +157,7 @@ package final class SyncSession {
         let settled = policy
         let environment = MonitorAuthServer.Environment(
             now: {
-                UTime(seconds: UInt32(truncatingIfNeeded: SystemClock.wall.seconds), nanoseconds: 0)
+                UTime(seconds: UTime.now.seconds)
             }, random: .system, policy: { settled }, keys: { keys }, allocateGlobalID: { $0(nil) })
         // A lossless client announces a new session, so the monitor discards its replies to an earlier process.
         var settings = MessengerConfiguration(

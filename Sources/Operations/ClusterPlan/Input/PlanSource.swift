@@ -1,3 +1,4 @@
+import CephCluster
 import CephCommands
 import CephEncoding
 import CephPlacement
@@ -5,7 +6,6 @@ import Monitor
 import MonitorServices
 import MonitorStore
 import NIOCore
-import SystemSupport
 
 /// What is known of the cluster that a plan is for.
 package struct PlanSource {
@@ -31,7 +31,7 @@ package struct PlanSource {
     /// - Parameter now: the time at which the commands run; nil for the present.
     package init(store: any KeyValueReader, now: UTime? = nil) {
         self.store = store
-        self.now = now ?? UTime(seconds: UInt32(clamping: SystemClock.wall.seconds))
+        self.now = now ?? UTime(seconds: UTime.now.seconds)
     }
 
     /// The source for a store, a backup or an archive.

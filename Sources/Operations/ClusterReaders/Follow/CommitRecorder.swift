@@ -1,3 +1,4 @@
+import CephCluster
 import CephEncoding
 import ClusterArchive
 import ClusterClient
@@ -32,7 +33,7 @@ final class CommitRecorder {
     init(_ writer: ArchiveWriter, _ watch: ArchiveWatch?, warn: @escaping (String) -> Void) {
         self.warn = warn
         (self.writer, self.watch, newest) = (writer, watch, writer.last)
-        times = CommitTimes(after: writer.last?.time ?? .zero, wall: Self.wall, uptime: 0)
+        times = CommitTimes(after: writer.last?.time ?? .zero, wall: UTime.now, uptime: 0)
     }
 
     /// The cluster's time.
@@ -50,11 +51,6 @@ final class CommitRecorder {
     }
 
     private var uptime: Double { (ContinuousClock.now - start) / .seconds(1) }
-
-    private static var wall: UTime {
-        let time = SystemClock.wall
-        return UTime(seconds: UInt32(clamping: time.seconds), nanoseconds: UInt32(time.nanoseconds))
-    }
 
     /// - Returns: the Paxos version after which commits are wanted; nil before the first full copy.
     func beginFetch() -> UInt64? {
@@ -144,7 +140,7 @@ final class CommitRecorder {
     }
 
     private func warnOfClock() {
-        let skew = Int64(Self.wall.seconds) - Int64(now.seconds)
+        let skew = Int64(UTime.now.seconds) - Int64(now.seconds)
         if abs(skew) > 10, !hasWarnedOfClock {
             warn(
                 "this host's clock differs from the monitors' by \(skew) s; the archive uses the monitors' time"

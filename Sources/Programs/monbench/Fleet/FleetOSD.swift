@@ -199,7 +199,7 @@ import Messenger
         let entry = LogEntry(
             name: AuthEntityName(.osd, "\(id)"), rank: EntityName(.osd, Int64(id)),
             addresses: fleet.addresses(of: id),
-            stamp: Messenger.now(), sequence: logSequence, priority: .warn, message: text, channel: "cluster")
+            stamp: UTime.now, sequence: logSequence, priority: .warn, message: text, channel: "cluster")
         session?.send(MLog(fsid: fleet.map.fsid, entries: [entry]))
     }
 }

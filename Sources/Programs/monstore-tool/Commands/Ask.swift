@@ -119,8 +119,7 @@ struct AskRequest {
     var isAboutLastChange = false
 
     init(_ arguments: [String]) throws {
-        let time = SystemClock.wall
-        now = UTime(seconds: UInt32(clamping: time.seconds), nanoseconds: UInt32(time.nanoseconds))
+        now = .now
         var rest = arguments[...]
         func value(_ option: String) throws -> String {
             guard let value = rest.popFirst() else { throw ValidationError("\(option) requires a value") }

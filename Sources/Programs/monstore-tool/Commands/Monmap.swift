@@ -124,7 +124,7 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
     private func reportAge(_ directory: MonitorDirectory) throws -> StoreAge {
         let snapshot = try SnapshotStore(path: directory.database)
         let profile = StoreProfile(snapshot)
-        let now = UInt32(clamping: Int(Date().timeIntervalSince1970))
+        let now = UTime.now.seconds
         let last = profile.lastChange.map { time in
             let minutes = (now > time.seconds ? now - time.seconds : 0) / 60
             let age =

@@ -54,7 +54,7 @@ struct Report: ParsableCommand {
         let files = try StoreFiles(store, reader)
         let report = try StoreChecker.check(reader, files: files.directory.map(StoreChecker.SmallFiles.init))
         let found = (store.isBackup ? report.ofBackup : report).findings
-        let now = UTime(seconds: UInt32(Date().timeIntervalSince1970))
+        let now = UTime(seconds: UTime.now.seconds)
         let name = Deployment.member(
             ofDirectory: files.path, in: try MonMap.stored(in: reader))
         let monitor = try Monitor.offline(

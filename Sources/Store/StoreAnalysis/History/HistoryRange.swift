@@ -1,6 +1,6 @@
+import CephCluster
 import CephEncoding
 import MonitorStore
-import SystemSupport
 
 /// The start or end of a history: a ``TypedTime``, `yesterday 18:00`, or an age such as `1h30m`, counted back
 /// from the store's newest change.
@@ -13,7 +13,7 @@ package struct HistoryTime: Sendable {
 
     /// - Returns: nil for any other text.
     package init?(_ text: String) {
-        self.init(text, today: UTime(seconds: UInt32(clamping: SystemClock.wall.seconds)))
+        self.init(text, today: UTime(seconds: UTime.now.seconds))
     }
 
     /// - Parameter today: any time of the day that `today` means.
