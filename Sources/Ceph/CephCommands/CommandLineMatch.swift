@@ -1,3 +1,5 @@
+import CephCluster
+
 /// The reason why a command line does not match a signature.
 enum CommandLineMismatch: Error {
     /// The line is meant for another command: a literal word differs or is missing, or required values are.
@@ -77,12 +79,12 @@ struct CommandLineMatch {
     /// - Returns: the parameter's name.
     private mutating func takeNamed() throws -> String? {
         guard let word = rest.first, word.hasPrefix("--") else { return nil }
-        let pair = word.dropFirst(2).split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-        guard let parameter = named[String(pair[0].replacing("-", with: "_"))] else { return nil }
+        let option = OptionWord(word)
+        guard let parameter = named[option.name] else { return nil }
         let text: String
-        if pair.count == 2 {
-            guard !pair[1].isEmpty else { throw CommandLineMismatch.wrong("\(word) needs a value") }
-            text = String(pair[1])
+        if let value = option.attachedValue {
+            guard !value.isEmpty else { throw CommandLineMismatch.wrong("\(word) needs a value") }
+            text = value
             rest.removeFirst()
         } else if parameter.type == "CephBool" {
             text = "true"

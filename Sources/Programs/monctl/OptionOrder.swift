@@ -50,13 +50,10 @@ enum OptionOrder {
                 options.append("--timeout=\(value)")
                 continue
             }
-            let pair = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-                .map(String.init)
-            let isLong = word.hasPrefix("--")
-            let name = isLong ? "--" + pair[0].dropFirst(2).replacing("_", with: "-") : word
+            let parsed = OptionWord(word)
+            let name = parsed.isLong ? "--" + parsed.name.replacing("_", with: "-") : word
             func value() throws -> String {
-                if isLong, pair.count == 2 { return pair[1] }
-                guard let next = rest.popFirst() else {
+                guard let next = parsed.takeValue(from: &rest) else {
                     throw ValidationError("\(word) requires a value")
                 }
                 return next
@@ -66,19 +63,15 @@ enum OptionOrder {
             } else if let option = Self.options[name] {
                 let text = try value()
                 options.append(option == "--id" ? "--name=client.\(text)" : "\(option)=\(text)")
-            } else if isLong, !words.contains("injectargs"),
-                let setting = ConfigOptionTable.option(named: setting(name))
+            } else if parsed.isLong, !words.contains("injectargs"),
+                let setting = ConfigOptionTable.option(named: parsed.name)
             {
-                let text = setting.type == .bool && pair.count == 1 ? "true" : try value()
+                let text = setting.type == .bool && parsed.attachedValue == nil ? "true" : try value()
                 options.append("--set-option=\(setting.name)=\(text)")
             } else {
                 words.append(word)
             }
         }
         return (options, words)
-    }
-
-    private static func setting(_ option: String) -> String {
-        String(option.dropFirst(2).replacing("-", with: "_"))
     }
 }

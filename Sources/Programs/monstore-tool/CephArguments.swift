@@ -64,13 +64,14 @@ struct CephArguments {
     private mutating func takeOption(
         _ word: String, _ rest: inout ArraySlice<String>, beforePath: Bool
     ) throws -> Bool {
-        guard word.hasPrefix("--"), word.count > 2 else { return false }
-        let pair = word.dropFirst(2).split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-        let name = String(pair[0].replacing("-", with: "_"))
-        let given = pair.count == 2 ? String(pair[1]) : nil
+        let parsed = OptionWord(word)
+        guard parsed.isLong, word != "--" else { return false }
+        let name = parsed.name
+        let given = parsed.attachedValue
         func value() throws -> String {
-            if let given { return given }
-            guard let next = rest.popFirst() else { throw ValidationError("\(word) requires a value") }
+            guard let next = parsed.takeValue(from: &rest) else {
+                throw ValidationError("\(word) requires a value")
+            }
             return next
         }
         switch name {

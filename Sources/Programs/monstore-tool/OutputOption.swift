@@ -1,4 +1,5 @@
 import ArgumentParser
+import CephCluster
 import Glibc
 import SystemSupport
 
@@ -44,10 +45,10 @@ struct OutputOption {
     }
 
     private static func take(from words: inout [String]) throws -> String? {
-        guard let index = words.lastIndex(where: { names.contains(String($0.prefix { $0 != "=" })) })
+        guard let index = words.lastIndex(where: { names.contains(OptionWord($0).spelling) })
         else { return nil }
         let word = words.remove(at: index)
-        if let equals = word.firstIndex(of: "=") { return String(word[equals...].dropFirst()) }
+        if let file = OptionWord(word).attachedValue { return file }
         guard hasValue(words, at: index) else { throw ValidationError("\(word) requires a file") }
         return words.remove(at: index)
     }

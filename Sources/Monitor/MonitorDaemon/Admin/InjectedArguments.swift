@@ -15,40 +15,30 @@ struct InjectedArguments {
     /// - Parameter texts: `--debug_mon=10 --mon_lease 7 --no_mon_compact_on_start`, split anywhere between
     ///   words.
     init(_ texts: [String]) {
-        var rest = texts.flatMap { $0.split(whereSeparator: \.isCephSpace) }[...]
+        var rest = texts.flatMap { $0.split(whereSeparator: \.isCephSpace) }.map { String($0) }[...]
         while let argument = rest.popFirst() {
-            guard argument.hasPrefix("--") else {
-                unknown.append(String(argument))
+            let word = OptionWord(argument)
+            guard word.isLong else {
+                unknown.append(argument)
                 continue
             }
-            let parts = argument.dropFirst(2).split(
-                separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
-            let name = String((parts.first ?? "").replacing("-", with: "_"))
-            let value = parts.count == 2 ? String(parts[1]) : nil
-            if let option = ConfigOptionTable.option(named: name) {
+            if let option = ConfigOptionTable.option(named: word.name) {
                 if option.type == .bool {
-                    addSwitch(option, value, &rest)
+                    addSwitch(option, word.takeSwitchValue(from: &rest))
                 } else {
-                    add(option, value, &rest)
+                    add(option, word.takeValue(from: &rest))
                 }
-            } else if value == nil, let option = ConfigOptionTable.negated(by: name) {
+            } else if word.attachedValue == nil, let option = ConfigOptionTable.negated(by: word.name) {
                 settings.append((option, "false"))
             } else {
-                unknown.append(String(argument))
+                unknown.append(argument)
             }
         }
     }
 
-    /// Adds a boolean option. Its value is optional, and must be `true`, `false`, `1` or `0`.
-    private mutating func addSwitch(
-        _ option: ConfigOption, _ value: String?, _ rest: inout ArraySlice<Substring>
-    ) {
-        guard let value else {
-            let next = rest.first.flatMap { Self.truth($0) }
-            if next != nil { rest.removeFirst() }
-            return settings.append((option, next ?? true ? "true" : "false"))
-        }
-        guard let truth = Self.truth(value) else {
+    /// Adds a boolean option, whose value must be `true`, `false`, `1` or `0`.
+    private mutating func addSwitch(_ option: ConfigOption, _ value: String) {
+        guard let truth = OptionWord.truth(of: value) else {
             complaints +=
                 "Parse error parsing binary flag  --\(option.name). Expected true or false, but got '\(value)'\n"
             return complain(option, "", "")
@@ -56,18 +46,8 @@ struct InjectedArguments {
         settings.append((option, truth ? "true" : "false"))
     }
 
-    private static func truth(_ text: some StringProtocol) -> Bool? {
-        switch text {
-        case "true", "1": true
-        case "false", "0": false
-        default: nil
-        }
-    }
-
-    private mutating func add(
-        _ option: ConfigOption, _ value: String?, _ rest: inout ArraySlice<Substring>
-    ) {
-        guard let value = value ?? rest.popFirst().map(String.init) else {
+    private mutating func add(_ option: ConfigOption, _ value: String?) {
+        guard let value else {
             return complain(option, "", "Option --\(option.name) requires an argument.\n")
         }
         settings.append((option, value))

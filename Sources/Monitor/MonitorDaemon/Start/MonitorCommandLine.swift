@@ -84,15 +84,10 @@ package struct MonitorCommandLine: Sendable {
             throw UsageError(
                 "'\(argument)' is not an option: options begin with '--' (see swift-ceph-mon --help)")
         }
-        let pair = argument.split(
-            separator: "=", maxSplits: 1, omittingEmptySubsequences: false
-        ).map(String.init)
-        let isLong = argument.hasPrefix("--")
-        let name = isLong ? String(pair[0].dropFirst(2).replacing("-", with: "_")) : pair[0]
-        let given = pair.count == 2 ? pair[1] : nil
+        let word = OptionWord(argument)
+        let name = word.name
         func value() throws -> String {
-            if let given { return given }
-            guard let next = rest.popFirst() else {
+            guard let next = word.takeValue(from: &rest) else {
                 throw UsageError("\(argument) needs a value")
             }
             return next
@@ -117,13 +112,13 @@ package struct MonitorCommandLine: Sendable {
         case "-r": options.append(("client_mountpoint", try value()))
         case "bind": options.append(("public_addr", try value()))
         default:
-            guard isLong else {
+            guard word.isLong else {
                 throw UsageError("unknown option \(argument) (see swift-ceph-mon --help)")
             }
             if name.hasPrefix("default_") {
                 takeDefault(String(name.dropFirst("default_".count)), try value())
             } else {
-                try takeOption(name, given, &rest)
+                try takeOption(word, &rest)
             }
         }
     }
@@ -182,16 +177,12 @@ package struct MonitorCommandLine: Sendable {
     }
 
     /// Reads any of Ceph's options by its name. Switches need no value.
-    private mutating func takeOption(_ name: String, _ given: String?, _ rest: inout ArraySlice<String>)
-        throws
-    {
+    private mutating func takeOption(_ word: OptionWord, _ rest: inout ArraySlice<String>) throws {
+        let name = word.name
         if let option = ConfigOptionTable.option(named: name) {
-            if let given {
-                options.append((name, given))
-            } else if option.type == .bool {
-                let hasValue = ["true", "false", "1", "0"].contains(rest.first)
-                options.append((name, hasValue ? rest.removeFirst() : "true"))
-            } else if let next = rest.popFirst() {
+            if option.type == .bool {
+                options.append((name, word.takeSwitchValue(from: &rest)))
+            } else if let next = word.takeValue(from: &rest) {
                 options.append((name, next))
             } else {
                 throw UsageError("--\(name.withDashes) needs a value: --\(name.withDashes)=VALUE")

@@ -1,3 +1,5 @@
+import CephCluster
+
 /// Takes options out of a Ceph command line, in which they may stand anywhere, and collects the other words.
 struct OptionReader {
     /// The words read so far that are not options.
@@ -9,14 +11,13 @@ struct OptionReader {
     /// Returns the next of the named options. `--name=value` counts as `--name value`, and `--` ends the options.
     mutating func next(among names: Set<String>) -> String? {
         while let word = rest.popFirst(), word != "--" {
-            let pair = word.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false).map(
-                String.init)
-            guard names.contains(pair[0]) else {
+            let option = OptionWord(word)
+            guard names.contains(option.spelling) else {
                 words.append(word)
                 continue
             }
-            rest = pair.dropFirst() + rest
-            return pair[0]
+            if let value = option.attachedValue { rest = [value] + rest }
+            return option.spelling
         }
         words += rest
         rest = []
