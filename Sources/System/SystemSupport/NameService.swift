@@ -1,7 +1,6 @@
 import ByteText
 import CLinux
 import Glibc
-import SystemPackage
 
 /// Looks up hosts, users and groups in the sources that `nsswitch.conf` names.
 ///
@@ -15,6 +14,9 @@ package struct NameService: Sendable {
         }
         return NameService(getent: ["/usr/bin/getent", "/bin/getent"].first(where: FileSystem.exists))
     }()
+
+    /// Longer than the resolver takes to give up on three name servers, which is 30 s by default.
+    private static let timeout = Duration.seconds(60)
 
     private let getent: String?
 
@@ -55,23 +57,9 @@ package struct NameService: Sendable {
 
     /// The lines that `getent` prints for a key.
     private func ask(_ database: String, _ key: String) -> [Substring] {
-        var ends: [Int32] = [0, 0]
-        guard let getent, !key.hasPrefix("-"),
-            socketpair(AF_UNIX, Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue), 0, &ends) == 0
-        else { return [] }
-        var child = Spawn([getent, database, key])
-        child.redirections = [.duplicate(1, of: ends[1])]
-        let process = try? child.start()
-        close(ends[1])
-        var (output, size) = ([UInt8](repeating: 0, count: 64 << 10), 0)
-        output.withUnsafeMutableBytes { space in
-            while let count = try? FileDescriptor(rawValue: ends[0]).read(
-                into: .init(rebasing: space[size...])), count > 0
-            { size += count }
-        }
-        close(ends[0])
-        if let process { _ = try? Spawn.wait(for: process) }
-        return String(cephBytes: Array(output[..<size])).split(separator: "\n")
+        guard let getent, !key.hasPrefix("-") else { return [] }
+        let output = Spawn.outputBytes(of: [getent, database, key], within: Self.timeout)
+        return String(cephBytes: output ?? []).split(separator: "\n")
     }
 
     private func resolve(_ host: String, flags: Int32) -> [String] {

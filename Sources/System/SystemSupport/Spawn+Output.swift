@@ -7,12 +7,20 @@ extension Spawn {
     /// - Parameter limit: the time after which the program is killed, and its output so far is returned.
     package static func output(
         of words: [String], environment: [String: String]? = nil, within limit: Duration
-    )
-        -> String?
+    ) -> String? {
+        outputBytes(of: words, environment: environment, within: limit).map {
+            String(decoding: $0, as: UTF8.self)
+        }
+    }
+
+    /// Runs a program as `output(of:environment:within:)` does, and returns the bytes unchanged.
+    static func outputBytes(of words: [String], environment: [String: String]? = nil, within limit: Duration)
+        -> [UInt8]?
     {
+        // Unlike `pipe`, this sets close-on-exec atomically, so another thread's child cannot keep an end open.
         var ends: [Int32] = [0, 0]
-        guard pipe(&ends) == 0 else { return nil }
-        for end in ends { _ = fcntl(end, F_SETFD, FD_CLOEXEC) }
+        let type = Int32(SOCK_STREAM.rawValue | SOCK_CLOEXEC.rawValue)
+        guard socketpair(AF_UNIX, type, 0, &ends) == 0 else { return nil }
         defer { close(ends[0]) }
         var child = Spawn(words)
         child.environment = environment
@@ -26,7 +34,7 @@ extension Spawn {
         let output = bytes(from: ends[0], until: .now + limit)
         kill(process, SIGKILL)
         _ = try? wait(for: process)
-        return String(decoding: output, as: UTF8.self)
+        return output
     }
 
     private static func bytes(from descriptor: Int32, until deadline: ContinuousClock.Instant) -> [UInt8] {
