@@ -1,3 +1,7 @@
+#if canImport(Glibc)
+    import Glibc
+#endif
+
 /// `utime_t`: seconds and nanoseconds since 1970, also used for durations. Encoded as two u32.
 public struct UTime: Hashable, Comparable, CephOrdered, Sendable {
     public var seconds: UInt32
@@ -41,31 +45,18 @@ extension UTime: PlainText {
     }
 
     private func writeDate(to text: inout [UInt8]) {
-        let (year, month, day) = UTime.civil(days: Int(seconds / 86400))
-        let second = seconds % 86400
-        text.append(decimal: UInt(year), width: 4)
-        func put(_ mark: Unicode.Scalar, _ number: UInt32) {
+        var time = time_t(seconds)
+        var date = tm()
+        gmtime_r(&time, &date)
+        text.append(decimal: UInt(date.tm_year + 1900), width: 4)
+        func put(_ mark: Unicode.Scalar, _ number: Int32) {
             text.append(UInt8(ascii: mark))
-            text.append(decimal: number, width: 2)
+            text.append(decimal: UInt32(number), width: 2)
         }
-        put("-", UInt32(month))
-        put("-", UInt32(day))
-        put("T", second / 3600)
-        put(":", second / 60 % 60)
-        put(":", second % 60)
-    }
-
-    /// Converts days since 1970 to a Gregorian date. The computation starts years in March, so that the leap
-    /// day comes last.
-    private static func civil(days: Int) -> (year: Int, month: Int, day: Int) {
-        let shifted = days + 719_468
-        let era = shifted / 146_097
-        let dayOfEra = shifted % 146_097
-        let yearOfEra = (dayOfEra - dayOfEra / 1460 + dayOfEra / 36524 - dayOfEra / 146_096) / 365
-        let dayOfYear = dayOfEra - (365 * yearOfEra + yearOfEra / 4 - yearOfEra / 100)
-        let monthFromMarch = (5 * dayOfYear + 2) / 153
-        let month = monthFromMarch < 10 ? monthFromMarch + 3 : monthFromMarch - 9
-        let day = dayOfYear - (153 * monthFromMarch + 2) / 5 + 1
-        return (yearOfEra + era * 400 + (month <= 2 ? 1 : 0), month, day)
+        put("-", date.tm_mon + 1)
+        put("-", date.tm_mday)
+        put("T", date.tm_hour)
+        put(":", date.tm_min)
+        put(":", date.tm_sec)
     }
 }

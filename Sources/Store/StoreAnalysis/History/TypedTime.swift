@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import Glibc
 
 /// A time as people type it, or copy it from a log: `2026-11-21`, `2026-11-21 07:50`, `2026-11-21T08:50:03.123+0100`.
 /// Without an offset it is in UTC, like all times that the tools print.
@@ -66,13 +67,14 @@ package struct TypedTime: Hashable, Sendable {
         guard (1...12).contains(month), day >= 1, parts[3] < 24, parts[4] < 60, parts[5] <= 60 else {
             return nil
         }
-        let isLeap = year % 4 == 0 && (year % 100 != 0 || year % 400 == 0)
-        let lengths = [31, isLeap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]
-        guard day <= lengths[month - 1] else { return nil }
-        let before = year - 1
-        let leapDays = before / 4 - before / 100 + before / 400 - 477
-        let days = (year - 1970) * 365 + leapDays + lengths[..<(month - 1)].reduce(0, +) + day - 1
-        return ((days * 24 + parts[3]) * 60 + parts[4]) * 60 + parts[5]
+        var date = tm()
+        date.tm_year = Int32(year - 1900)
+        date.tm_mon = Int32(month - 1)
+        date.tm_mday = Int32(day)
+        let midnight = timegm(&date)
+        // `timegm` moves a day that does not exist into a later month.
+        guard date.tm_mon == month - 1 else { return nil }
+        return midnight + parts[3] * 3600 + parts[4] * 60 + parts[5]
     }
 
     private struct Reader {

@@ -49,6 +49,7 @@ static void add_time(struct text *text) {
     struct timespec now;
     clock_gettime(CLOCK_REALTIME, &now);
     uint64_t seconds = (uint64_t)now.tv_sec;
+    // gmtime_r takes a lock, so a signal handler cannot call it.
     // Start years in March, so that the leap day comes last. The calendar repeats every 400 years (an era).
     uint64_t days = seconds / 86400 + 719468, era = days / 146097, day = days % 146097;
     uint64_t year = (day - day / 1460 + day / 36524 - day / 146096) / 365;
