@@ -113,10 +113,11 @@ let package = Package(
             path: "Sources/Ceph/CephTypes", swiftSettings: uncheckedExclusivity),
         .target(
             name: "DatabaseReader",
-            dependencies: ["CCRC32C", "CCompression", "CXXHash", "SystemSupport", heap, system],
+            dependencies: ["ByteText", "CCRC32C", "CCompression", "CXXHash", "SystemSupport", heap, system],
             path: "Sources/Store/DatabaseReader"),
         .target(
-            name: "LevelDBWriter", dependencies: ["CCompression", "DatabaseReader", "SystemSupport", system],
+            name: "LevelDBWriter",
+            dependencies: ["ByteText", "CCompression", "DatabaseReader", "SystemSupport", system],
             path: "Sources/Store/LevelDBWriter"),
         .target(
             name: "MonitorStore",

@@ -1,3 +1,4 @@
+import ByteText
 import CephMessages
 import Monitor
 
@@ -28,7 +29,7 @@ extension TraceEvent {
     /// Formats the event as a line of the trace; nil for events that are not shown.
     func text(_ names: [String]) -> String? {
         let clock = "\(Double(time / 1000) / 1e6)"
-        let stamp = String(repeating: " ", count: max(0, 11 - clock.count)) + clock
+        let stamp = clock.rightAligned(11)
         let body: String?
         switch what {
         case .sent: body = nil

@@ -1,4 +1,5 @@
 import CephCommon
+import CephEncoding
 import FoundationEssentials
 import Messenger
 
@@ -8,15 +9,6 @@ extension Double {
     /// The number with this many decimals, right-aligned in `width` columns.
     func fixed(_ decimals: Int32, width: Int = 0) -> String {
         CephNumber.fixed(self, precision: decimals).rightAligned(width)
-    }
-}
-
-extension String {
-    func leftAligned(_ width: Int) -> String { self + spaces(toFill: width) }
-    func rightAligned(_ width: Int) -> String { spaces(toFill: width) + self }
-
-    private func spaces(toFill width: Int) -> String {
-        String(repeating: " ", count: Swift.max(0, width - count))
     }
 }
 

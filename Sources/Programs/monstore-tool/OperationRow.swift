@@ -39,7 +39,7 @@ struct OperationRow {
 
     private static func line(_ cells: [String]) -> String {
         zip(cells.map(\.onOneLine), [7, 19, 7, 15, 16, 19, 0]).map {
-            $0 + String(repeating: " ", count: max(0, $1 - $0.count))
+            $0.leftAligned($1)
         }
         .joined(separator: " ")
     }

@@ -17,8 +17,7 @@ package struct SegmentName: Equatable, Sendable {
     /// - Parameter time: the time of the copy. It only helps operators; readers ignore it.
     init(directory: String, number: Int, time: UTime) {
         (self.directory, self.number) = (directory, number)
-        let digits = String(number)
-        let padded = String(repeating: "0", count: max(0, 6 - digits.count)) + digits
+        let padded = String(zeroPadded: number, width: 6)
         text = "\(padded)-\(time.toTheSecond.filter { $0 != ":" })Z"
     }
 

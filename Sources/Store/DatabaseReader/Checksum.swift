@@ -1,3 +1,4 @@
+import ByteText
 import CCRC32C
 import CXXHash
 
@@ -73,6 +74,5 @@ struct BlockChecksum: Sendable {
 
 /// "0x0123abcd", for error messages about checksums.
 func hexadecimal(_ value: UInt32) -> String {
-    let digits = String(value, radix: 16)
-    return "0x" + String(repeating: "0", count: 8 - digits.count) + digits
+    "0x" + String(zeroPadded: value, width: 8, radix: 16)
 }

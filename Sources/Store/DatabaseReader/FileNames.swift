@@ -1,3 +1,5 @@
+import ByteText
+
 /// LevelDB's file naming scheme.
 package enum FileNames {
     package static let current = "CURRENT"
@@ -13,8 +15,7 @@ package enum FileNames {
 
     /// The names that table 42 can have: "000042.ldb", and "000042.sst" in old stores and RocksDB's.
     static func table(_ number: UInt64) -> [String] {
-        let digits = String(number)
-        let padded = String(repeating: "0", count: max(0, 6 - digits.count)) + digits
+        let padded = String(zeroPadded: number, width: 6)
         return [padded + ".ldb", padded + ".sst"]
     }
 

@@ -1,3 +1,4 @@
+import ByteText
 import Dispatch
 import Synchronization
 
@@ -69,7 +70,6 @@ final class TablePipeline: Sendable {
 extension String {
     /// Formats a file number, zero-padded to at least six digits.
     init(padded number: UInt64) {
-        let digits = String(number)
-        self = String(repeating: "0", count: Swift.max(0, 6 - digits.count)) + digits
+        self.init(zeroPadded: number, width: 6)
     }
 }

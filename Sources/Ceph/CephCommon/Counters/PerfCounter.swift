@@ -1,3 +1,5 @@
+import ByteText
+
 /// One of a daemon's performance counters (src/common/perf_counters.h), as shown by `perf dump` and
 /// `perf schema` and reported to the manager.
 public struct PerfCounter: Sendable {
@@ -112,8 +114,7 @@ extension PerfCounter {
     /// Formats a duration in seconds with nine decimals.
     private static func text(_ time: Duration) -> String {
         let (seconds, attoseconds) = max(time, .zero).components
-        let fraction = String(attoseconds / 1_000_000_000)
-        return "\(seconds)." + String(repeating: "0", count: max(0, 9 - fraction.count)) + fraction
+        return "\(seconds)." + String(zeroPadded: attoseconds / 1_000_000_000, width: 9)
     }
 }
 

@@ -46,8 +46,7 @@ public enum SnapKey: Hashable, Sendable {
 extension SnapKey: CustomStringConvertible {
     public var description: String {
         func hex(_ number: some BinaryInteger, _ width: Int) -> String {
-            let digits = String(number, radix: 16)
-            return String(repeating: "0", count: max(0, width - digits.count)) + digits
+            String(zeroPadded: number, width: width, radix: 16)
         }
         switch self {
         case .purgedSnap(let pool, let last): return "purged_snap_\(pool)_\(hex(last, 16))"

@@ -65,8 +65,7 @@ extension PGMapDigest {
         let states = statesByCount
         let width = states.map { String($0.count).utf8.count }.max() ?? 1
         for (state, count) in states {
-            let number = String(count)
-            lines.append(number + String(repeating: " ", count: width - number.utf8.count) + " \(state)")
+            lines.append(String(count).leftAligned(width) + " \(state)")
         }
         return lines
     }

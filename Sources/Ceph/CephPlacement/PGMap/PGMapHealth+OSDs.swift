@@ -40,8 +40,7 @@ extension PGMapHealth {
 
         /// `1234.567`: milliseconds.
         var milliseconds: String {
-            let rest = String(time % 1000)
-            return "\(time / 1000)." + String(repeating: "0", count: 3 - rest.utf8.count) + rest
+            "\(time / 1000)." + String(zeroPadded: time % 1000, width: 3)
         }
     }
 

@@ -59,8 +59,7 @@ package struct CommandRegistry: Sendable {
 
     /// The name of a numbered description: `cmd007`.
     package static func descriptionName(_ number: Int) -> String {
-        let digits = String(number)
-        return "cmd" + String(repeating: "0", count: max(0, 3 - digits.count)) + digits
+        "cmd" + String(zeroPadded: number, width: 3)
     }
 
     /// `get_command_descriptions` (`dump_cmddesc_to_json`).

@@ -220,8 +220,7 @@ final class FileLog: DaemonLog {
     }
 
     private static func padded(_ number: Int, _ width: Int) -> String {
-        let text = String(number)
-        return String(repeating: " ", count: max(0, width - text.count)) + text
+        String(number).rightAligned(width)
     }
 
     private func json(_ line: RecentLines.Line) -> String {

@@ -143,9 +143,7 @@ final class Graylog: Sendable {
 extension UTime {
     /// The time in seconds with six decimals, such as `1798089163.644720`.
     fileprivate var decimalSeconds: String {
-        let microseconds = String(nanoseconds / 1000)
-        return
-            "\(seconds).\(String(repeating: "0", count: max(0, 6 - microseconds.utf8.count)))\(microseconds)"
+        "\(seconds)." + String(zeroPadded: nanoseconds / 1000, width: 6)
     }
 }
 

@@ -55,8 +55,7 @@ extension LogService {
     }
 
     private static func key(_ channel: String, _ number: UInt64) -> String {
-        let digits = String(number, radix: 16)
-        return "\(channel)/" + String(repeating: "0", count: max(0, 8 - digits.count)) + digits
+        "\(channel)/" + String(zeroPadded: number, width: 8, radix: 16)
     }
 
     /// Writes each pending line under its own key, and erases the oldest of channels that have too many

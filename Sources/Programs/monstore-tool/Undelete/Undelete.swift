@@ -84,7 +84,7 @@ struct Undelete: ParsableCommand {
         } else if isList || what.isEmpty {
             let width = min(48, chosen.map(\.title.count).max() ?? 0)
             for restorable in chosen {
-                let title = restorable.title.padding(to: width)
+                let title = restorable.title.leftAligned(width)
                 try output.line(
                     "\(title)  \(restorable.isChanged ? "changed" : "gone   ")  \(restorable.summary)")
             }
@@ -148,11 +148,5 @@ struct Undelete: ParsableCommand {
                 }
             }
         }
-    }
-}
-
-extension String {
-    fileprivate func padding(to width: Int) -> String {
-        self + String(repeating: " ", count: Swift.max(0, width - count))
     }
 }
