@@ -18,14 +18,7 @@ struct BadBlockTests {
     /// Flips a bit in the last copy of a value in mon.b's tables, which is the one in the Paxos log.
     private func corrupt(_ value: Data, in cluster: OwnCluster) throws {
         _ = try AdminClient.ask("compact", at: cluster.socket("b"))
-        let database = "\(cluster.dataDirectory("b"))/store.db"
-        let copies = try FileManager.default.contentsOfDirectory(atPath: database).sorted()
-            .filter { $0.hasSuffix(".ldb") || $0.hasSuffix(".sst") }.map { "\(database)/\($0)" }
-            .compactMap { table in
-                FileManager.default.contents(atPath: table)?
-                    .range(of: value[10_000..<10_020], options: .backwards).map { (table, $0.lowerBound) }
-            }
-        let (table, offset) = try #require(copies.last)
+        let (table, offset) = try FileCorruption.lastCopy(of: value, in: cluster.dataDirectory("b"))
         try FileCorruption(.flippedBit, of: table, at: offset).apply()
     }
 

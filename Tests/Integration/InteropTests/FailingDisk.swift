@@ -100,14 +100,7 @@ final class FailingDisk {
 
     /// Damages the last copy of a value in the tables, which is the one in the Paxos log.
     private func damage(_ value: Data, by fault: Fault) throws {
-        let database = "\(dataDirectory)/store.db"
-        let copies = try FileManager.default.contentsOfDirectory(atPath: database).sorted()
-            .filter { $0.hasSuffix(".ldb") || $0.hasSuffix(".sst") }.map { "\(database)/\($0)" }
-            .compactMap { table in
-                FileManager.default.contents(atPath: table)?
-                    .range(of: value[10_000..<10_020], options: .backwards).map { (table, $0.lowerBound) }
-            }
-        let (table, offset) = try #require(copies.last)
+        let (table, offset) = try FileCorruption.lastCopy(of: value, in: dataDirectory)
         guard fault != .corruptBlock else {
             return try FileCorruption(.flippedBit, of: table, at: offset).apply()
         }

@@ -34,6 +34,18 @@ struct FileCorruption: CustomStringConvertible {
         (self.path, self.kind, self.offset) = (path, kind, offset)
     }
 
+    /// Finds the last copy of a random value in a monitor's tables, which is the one in the Paxos log.
+    static func lastCopy(of value: Data, in dataDirectory: String) throws -> (table: String, offset: Int) {
+        let database = "\(dataDirectory)/store.db"
+        let copies = try FileManager.default.contentsOfDirectory(atPath: database).sorted()
+            .filter { $0.hasSuffix(".ldb") || $0.hasSuffix(".sst") }.map { "\(database)/\($0)" }
+            .compactMap { table in
+                FileManager.default.contents(atPath: table)?
+                    .range(of: value[10_000..<10_020], options: .backwards).map { (table, $0.lowerBound) }
+            }
+        return try #require(copies.last)
+    }
+
     /// Changes the file in place, so that a running monitor sees the change. A file that a compaction has just
     /// removed stays removed.
     func apply() throws {
