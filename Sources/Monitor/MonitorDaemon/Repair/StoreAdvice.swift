@@ -21,7 +21,7 @@ struct StoreAdvice {
     func fullDisk(with fault: StoreError?) -> String {
         let compaction = "run '\(tool) compact'"
         let repair =
-            "run '\(tool) repair --into NEW', where NEW is a new directory on another disk, and then the command that it prints"
+            "run \(RepairAdvice.newDirectory(tool: tool)) on another disk, and then the command that it prints"
         guard let fault else { return "\(freeSpace), or stop the monitor and \(compaction)" }
         if fault.provesCorruption {
             return

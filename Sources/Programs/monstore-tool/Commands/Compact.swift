@@ -43,7 +43,7 @@ struct Compact: ParsableCommand, StoreWritingCommand {
                 ? "Run" : "Check the disk (dmesg), and try again. If the error lasts, run"
             throw StoreError(
                 error.kind,
-                "cannot compact: \(error). \(retry) 'monstore-tool PATH repair --into NEW', where NEW is a new directory "
+                "cannot compact: \(error). \(retry) \(RepairAdvice.newDirectory()) "
                     + "on a disk with free space; the repaired copy is compacted too")
         }
         compaction.noteAdvice()

@@ -121,7 +121,7 @@ struct Repair: ParsableCommand, StoreWritingCommand {
                 FileSystem.exists("\(target)/store.db") ? "Remove the unfinished \(target), and run" : "Run"
             throw StoreError(
                 error.kind,
-                "cannot write the copy: \(error). \(cleanup) 'monstore-tool PATH repair --into NEW', where NEW is a new directory "
+                "cannot write the copy: \(error). \(cleanup) \(RepairAdvice.newDirectory()) "
                     + "on another disk that this user may write to")
         }
     }

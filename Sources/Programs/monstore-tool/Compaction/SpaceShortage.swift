@@ -25,9 +25,8 @@ struct SpaceShortage {
     }
 
     var needsCopyElsewhere: ToolError {
-        failure(
-            "\(facts). Run `monstore-tool \(shellPath) repair --into NEW`, where NEW is a new directory on another disk, "
-                + "and then the command that it prints")
+        let repair = RepairAdvice.newDirectory(tool: "monstore-tool \(shellPath)", quote: "`")
+        return failure("\(facts). Run \(repair) on another disk, and then the command that it prints")
     }
 
     func cannotKeepOldStore(in path: String) -> ToolError {
