@@ -92,7 +92,7 @@ final class SegmentWriter {
         } catch {
             // The records are durable in the tail. Retry in a minute, when a full disk may have free space
             // again.
-            nextCompression = UTime(seconds: now.seconds + 60)
+            nextCompression = UTime(seconds: now.seconds).adding(60)
         }
     }
 

@@ -30,7 +30,7 @@ final class AuditTrail {
                 high = middle
             }
         }
-        let margin = UTime(seconds: end.seconds &+ 60)
+        let margin = UTime(seconds: end.seconds).adding(60)
         var commands: [LoggedCommand] = []
         for version in versions[max(0, low - 2)...] {
             let entries = entries(version)
