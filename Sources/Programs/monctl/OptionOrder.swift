@@ -66,7 +66,7 @@ enum OptionOrder {
             } else if parsed.isLong, !words.contains("injectargs"),
                 let setting = ConfigOptionTable.option(named: parsed.name)
             {
-                let text = setting.type == .bool && parsed.attachedValue == nil ? "true" : try value()
+                let text = setting.type == .bool ? parsed.takeSwitchValue(from: &rest) : try value()
                 options.append("--set-option=\(setting.name)=\(text)")
             } else {
                 words.append(word)

@@ -98,7 +98,8 @@ struct CephArguments {
             guard given != nil || beforePath, !Self.own.contains(name),
                 let option = ConfigOptionTable.option(named: name)
             else { return false }
-            store.general.append((option.name, given == nil && option.type == .bool ? "true" : try value()))
+            let text = option.type == .bool ? parsed.takeSwitchValue(from: &rest) : try value()
+            store.general.append((option.name, text))
         }
         return true
     }
