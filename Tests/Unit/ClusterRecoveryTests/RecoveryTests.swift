@@ -130,7 +130,10 @@ import Testing
         settings.side = [own]
         let plan = try makeRecovery().makePlan()
         #expect(plan.contents.rescue.formerMonitors == ["b", "c"])
-        #expect(plan.monitor.steps.contains { $0.hasPrefix("on every other host that had a monitor") })
+        #expect(plan.monitor.steps.contains { $0.hasPrefix("on every other host that had a monitor:") })
+        settings.members = ["a,d=10.0.0.4"]
+        let steps = try makeRecovery().makePlan().monitor.steps
+        #expect(steps.contains { $0.contains("that had a monitor, except the hosts of") })
     }
 
     @Test func `Undo is refused once the new monitor has committed`() throws {

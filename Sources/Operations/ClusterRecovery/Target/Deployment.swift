@@ -118,13 +118,14 @@ package enum Deployment: String, CaseIterable, Sendable {
     }
 
     private func addStepForUnknownMonitors(to steps: inout [String], _ map: MonMap) {
+        let members = map.ranks.joined(separator: ", ")
         guard self == .rook else {
-            return steps.insert(
-                "on every other host that had a monitor: \(disableCommand(["NAME"], of: map))", at: 0)
+            let exception = map.ranks.count > 1 ? ", except the hosts of \(members)" : ""
+            let disable = disableCommand(["NAME"], of: map)
+            return steps.insert("on every other host that had a monitor\(exception): \(disable)", at: 0)
         }
         // `recover` runs Rook's first steps as a script, so this one precedes only the last, which starts the operator.
         let list = "kubectl -n rook-ceph get deployment -l app=rook-ceph-mon"
-        let members = map.ranks.joined(separator: ", ")
         steps.insert(
             "delete the deployment of every monitor but \(members) that this lists: \(list)",
             at: steps.count - 1)

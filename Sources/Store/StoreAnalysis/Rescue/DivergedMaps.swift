@@ -14,7 +14,8 @@ package struct SeenMap: Sendable {
 /// Two histories of one cluster: OSDs know maps that the recovered monitors never had.
 ///
 /// An OSD deletes the PGs of every pool that the next map lacks. The next map therefore has the pools of both
-/// histories, and an epoch above all known ones. The rest comes from a map that OSDs have followed.
+/// histories. Its counters are above those of all known maps, so that no epoch, pool id or snapshot id is issued again. The
+/// rest comes from a map that OSDs have followed.
 struct DivergedMaps {
     let joined: OSDMap
     /// The map that ``joined`` continues.
@@ -46,6 +47,7 @@ struct DivergedMaps {
         joined.modified = known.map(\.modified).max() ?? base.modified
         joined.epoch = (known.map(\.epoch).max() ?? base.epoch) &+ 1
         joined.crc = nil
+        for map in known { joined.skipSnapshotIDs(of: map) }
         self.joined = joined
         returned = joined.pools.keys.filter { !newest.pools.contains($0) }.map {
             joined.poolNames[$0] ?? "\($0)"
@@ -72,6 +74,16 @@ struct DivergedMaps {
 }
 
 extension OSDMap {
+    /// Removing a snapshot also destroys any other snapshot of the pool that has the same id.
+    fileprivate mutating func skipSnapshotIDs(of other: OSDMap) {
+        for (id, theirs) in other.pools {
+            guard var pool = pools[id], pool.snapSeq < theirs.snapSeq else { continue }
+            pool.snapSeq = theirs.snapSeq
+            pool.snapEpoch = epoch
+            pools[id] = pool
+        }
+    }
+
     /// Whether `seen` is this map or one of its predecessors.
     /// - Parameter store: the store that has this map.
     package func continues(_ seen: OSDMap, in store: any KeyValueReader) -> Bool {

@@ -97,15 +97,23 @@ extension Rescue {
     private var divergedMaps: [RescueLoss] {
         let clashes = poolClashes.map(\.loss)
         guard let diverged = osdMaps.diverged else { return clashes }
-        return clashes + [
-            RescueLoss(
-                what: "changes to OSDs and pools in the other history of the osdmap",
-                meaning:
-                    "the new map continues e\(diverged.base.epoch) of \(diverged.base.modified.toTheSecond) UTC, which "
-                    + "OSDs have followed, and has the pools of every OSD that was read"
-                    + (diverged.returned.isEmpty
-                        ? "" : "; restored pools: \(diverged.returned.joined(separator: ", "))"))
-        ]
+        let changes = RescueLoss(
+            what: "changes to OSDs, pools and the CRUSH map in the other history of the osdmap",
+            meaning:
+                "the new map continues e\(diverged.base.epoch) of \(diverged.base.modified.toTheSecond) UTC, which "
+                + "OSDs have followed, and has the pools of every OSD that was read"
+                + (diverged.returned.isEmpty
+                    ? ""
+                    : "; restored pools: \(diverged.returned.joined(separator: ", ")). If the CRUSH rule of such a pool "
+                        + "was created after the split, create it again, and run 'ceph osd pool set POOL crush_rule RULE'")
+        )
+        let snapshots = RescueLoss(
+            what: "perhaps snapshots that were taken or removed after the split",
+            meaning:
+                "if both histories have changed the snapshots of one pool, two snapshots can have the same id, and the removal "
+                + "of either destroys both, even if it is in the past. To keep such snapshots, copy the OSDs' disks before they start"
+        )
+        return clashes + [changes, snapshots]
     }
 
     private static let adviceOnOpenDisks =

@@ -1,0 +1,46 @@
+import CephEncoding
+import CephPlacement
+import MonitorStore
+import TestSupport
+import Testing
+
+@testable import StoreAnalysis
+
+/// A split in which the chosen store has made one epoch, and osd.1 has followed another history from the same map.
+@Suite struct DivergedMapsTests {
+    private let store: StoreSource
+    private let beforeSplit: OSDMap
+    private let pool: Int64
+    private var rival: OSDMap
+
+    init() throws {
+        store = try StoreSource(name: "a", SnapshotStore(path: "\(Fixtures.directory)/stores/small/store.db"))
+        let newest = try #require(store.newestOSDMap)
+        beforeSplit = try #require(OSDMapSource.fullMap(UInt64(newest.epoch) - 1, store))
+        pool = try #require(beforeSplit.pools.keys.first)
+        rival = beforeSplit
+        rival.epoch = newest.epoch
+        rival.modified = UTime(seconds: newest.modified.seconds + 60)
+    }
+
+    private func rescue(osd0: OSDMap) throws -> Rescue {
+        var inputs = Rescue.Inputs()
+        inputs.old = [store]
+        inputs.seen = [SeenMap(osd: 0, map: osd0), SeenMap(osd: 1, map: rival)]
+        inputs.members = [("a", nil)]
+        try inputs.chooseSide(named: ["a"])
+        return try Rescue(inputs)
+    }
+
+    @Test mutating func `no snapshot id of the other side is issued again`() throws {
+        rival.pools[pool]?.snapSeq = 1000
+        let rescue = try rescue(osd0: #require(store.newestOSDMap))
+        #expect(rescue.osdMaps.diverged?.base.modified == store.newestOSDMap?.modified)
+        #expect(rescue.osdMap.pools[pool]?.snapSeq == 1000)
+        #expect(rescue.osdMap.pools[pool]?.snapEpoch == rescue.osdMap.epoch)
+    }
+
+    @Test func `an OSD from before the split does not select the map that is continued`() throws {
+        #expect(try rescue(osd0: beforeSplit).osdMaps.diverged?.base.modified == rival.modified)
+    }
+}
