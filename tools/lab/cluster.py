@@ -68,8 +68,11 @@ class Cluster(Processes):
         own = self.directory / name / "keyring"
         own.parent.mkdir(exist_ok=True)
         self.must(f"auth add {name} mon 'profile {name[:3]}' mgr 'allow *' osd 'allow *' mds 'allow *'", f"auth get {name} -o {own}")
+        self.add_to_keyring(own.read_text())
+
+    def add_to_keyring(self, entry: str) -> None:
         with open(self.directory / "keyring", "a") as keyring:
-            keyring.write(own.read_text())
+            keyring.write(entry.rstrip("\n") + "\n")
 
     def create_osd(self, number: int, location: str = "") -> None:
         """Creates the next OSD. ceph.conf must set osd_data to the directory osd.NUMBER."""
@@ -79,6 +82,17 @@ class Cluster(Processes):
         if location:
             self.must(f"osd crush add {number} 1 {location}")
         self.run("ceph-osd", "-i", number, "--mkfs", "--osd-uuid", identity)
+
+    def add_osd(self, number: int, location: str = "") -> None:
+        """Creates the next OSD with a key, and starts it."""
+        self.create_key(f"osd.{number}")
+        self.create_osd(number, location)
+        self.start_daemons(f"osd.{number}")
+
+    def add_daemon(self, name: str) -> None:
+        """Creates the key of a manager or an MDS, and starts the daemon."""
+        self.create_key(name)
+        self.start_daemons(name)
 
     def start_daemons(self, *names: str, program: Sequence[str] = ()) -> None:
         """Starts daemons such as mon.a and osd.0, by default with Ceph's program for their type."""

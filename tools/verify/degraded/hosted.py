@@ -80,9 +80,7 @@ class HostedCluster(Cluster):
 
     def add_osds(self, locations: Sequence[str]) -> None:
         for number, location in enumerate(locations):
-            self.create_key(f"osd.{number}")
-            self.create_osd(number, f"root=default {location}")
-            self.launch(f"osd.{number}")
+            self.add_osd(number, f"root=default {location}")
         self.wait_until("osd stat", f"{len(locations)} up")
 
     def launch(self, *names: str) -> None:

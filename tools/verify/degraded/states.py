@@ -171,8 +171,7 @@ class WithOSDs(State):
         self.cluster.must(f"osd pool create data 4 4 --size {self.pool_size}", "osd set noout")
 
     def start_manager(self) -> None:
-        self.cluster.create_key("mgr.x")
-        self.cluster.launch("mgr.x")
+        self.cluster.add_daemon("mgr.x")
         self.wait_until_clean()
 
     def wait_until_up(self, count: int) -> None:
@@ -256,8 +255,7 @@ class LaggyMDS(WithOSDs):
     def prepare(self) -> None:
         super().prepare()
         self.cluster.must("osd pool create metadata 4 4", "fs new files metadata data")
-        self.cluster.create_key("mds.m")
-        self.cluster.launch("mds.m")
+        self.cluster.add_daemon("mds.m")
         self.cluster.wait_until("mds stat", "up:active}")
 
     def begin(self) -> None:

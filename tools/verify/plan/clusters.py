@@ -59,12 +59,9 @@ def start_cluster(monctl: str, osd_locations: list[str], options: str = "") -> C
     cluster.create_monitors(root.command("ceph-mon"), OPTIONS + options)
     cluster.start_daemons(*MONITORS)
     for number, location in enumerate(osd_locations):
-        cluster.create_key(f"osd.{number}")
-        cluster.create_osd(number, f"root=default {location}")
-        cluster.start_daemons(f"osd.{number}")
+        cluster.add_osd(number, f"root=default {location}")
     for name in OTHER_DAEMONS:
-        cluster.create_key(name)
-        cluster.start_daemons(name)
+        cluster.add_daemon(name)
     return cluster
 
 

@@ -51,15 +51,9 @@ class Site(Cluster):
         wait_for("a quorum of three", lambda: self.query("quorum_status")["quorum"] == [0, 1, 2], 90, 0.5)
         wait_for(f"the release {release}", lambda: self.query("mon dump")["min_mon_release_name"] == release, 30, 0.5)
         self.add_daemon("mgr.x")
-        self.create_key("osd.0")
-        self.create_osd(0)
-        self.start_daemons("osd.0")
+        self.add_osd(0)
         wait_for("the OSD", lambda: self.shows("osd stat", "1 up"), 90, 0.5)
         wait_for("the manager", lambda: self.query("mgr stat")["available"], 180, 1)
-
-    def add_daemon(self, name: str) -> None:
-        self.create_key(name)
-        self.start_daemons(name)
 
     def add_user(self, name: str, creator: str = "admin", **capabilities: str) -> None:
         """Adds client.NAME to the cluster and to its keyring."""
@@ -68,10 +62,6 @@ class Site(Cluster):
 
     def add_bootstrap_key(self, kind: str) -> None:
         self.add_to_keyring(output_of(self.attempt(f"auth get client.bootstrap-{kind}")))
-
-    def add_to_keyring(self, entry: str) -> None:
-        with open(self.directory / "keyring", "a") as keyring:
-            keyring.write(entry + "\n")
 
     def has_key(self, entity: str) -> bool:
         return any(entry["entity"] == entity for entry in self.query("auth ls")["auth_dump"])
