@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-from .commands import REPOSITORY, Result, attempt, output_of, run
+from .commands import REPOSITORY, Failure, Result, attempt, output_of, run, wait_for
 from .processes import Processes
 from .roots import Root
 
@@ -52,6 +52,20 @@ class Cluster(Processes):
 
     def shows(self, line: str, text: str) -> bool:
         return text in self.attempt(line).stdout
+
+    def wait_until(self, line: str, text: str, seconds: int = 90) -> None:
+        wait_for(f"'{text}' in the output of '{line}'", lambda: self.shows(line, text), seconds, 0.3)
+
+    def ask_daemon(self, daemon: str, prefix: str, seconds: int = 60, **arguments: object) -> str:
+        """Runs a command on the admin socket of a daemon such as mon.a."""
+        try:
+            with socket.socket(socket.AF_UNIX) as admin, admin.makefile("rb") as reply:
+                admin.settimeout(seconds)
+                admin.connect(str(self.directory / f"{daemon}.asok"))
+                admin.sendall(json.dumps({"prefix": prefix, **arguments}).encode() + b"\0")
+                return reply.read(int.from_bytes(reply.read(4))).decode()
+        except OSError as error:
+            raise Failure(f"{daemon} does not answer '{prefix}': {error}\n{self.last_output(daemon)}") from error
 
     def run(self, *command: object, stdin: str = "", seconds: int = 180) -> str:
         """Runs a program of the root."""

@@ -27,6 +27,10 @@ class Processes:
     def is_running(self, name: str) -> bool:
         return name in self.processes and self.processes[name].poll() is None
 
+    def require_running(self, *names: str) -> None:
+        for name in names:
+            require(self.is_running(name), f"{name} has crashed:\n{self.last_output(name)}")
+
     def last_output(self, name: str) -> str:
         return (self.directory / f"{name}.out").read_text(errors="replace")[-2000:]
 
@@ -41,7 +45,7 @@ class Processes:
     def stop(self, *names: str) -> None:
         """Stops processes cleanly, one after the other. Fails if one has exited by itself."""
         for name in names:
-            require(self.is_running(name), f"{name} has crashed:\n{self.last_output(name)}")
+            self.require_running(name)
             process = self.processes.pop(name)
             process.terminate()
             process.wait(120)

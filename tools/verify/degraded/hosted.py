@@ -2,13 +2,12 @@
 
 import json
 import signal
-import socket
 from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
 from lab.cluster import Cluster
-from lab.commands import Failure, require, run, wait_for
+from lab.commands import require, run, wait_for
 from lab.hosts import Host, Switch
 from lab.roots import THIS_MACHINE
 
@@ -103,26 +102,12 @@ class HostedCluster(Cluster):
         require(self.is_running(event), f"the client of {event} has failed:\n{self.last_output(event)}")
         return (self.directory / event).stat().st_size
 
-    def ask(self, monitor: str, prefix: str, **arguments: object) -> str:
-        """Runs a command on a monitor's admin socket."""
-        try:
-            with socket.socket(socket.AF_UNIX) as admin, admin.makefile("rb") as reply:
-                admin.settimeout(60)
-                admin.connect(str(self.directory / f"{monitor}.asok"))
-                admin.sendall(json.dumps({"prefix": prefix, **arguments}).encode() + b"\0")
-                return reply.read(int.from_bytes(reply.read(4))).decode()
-        except OSError as error:
-            raise Failure(f"{monitor} does not answer '{prefix}': {error}\n{self.last_output(monitor)}") from error
-
     def ask_json(self, monitor: str, prefix: str) -> Any:
-        return json.loads(self.ask(monitor, prefix, format="json"))
+        return json.loads(self.ask_daemon(monitor, prefix, format="json"))
 
     def live_bytes(self, monitor: str) -> int:
         """The size of a store's keys and values. Its files also depend on the time since the last compaction."""
         return int(json.loads(run(self._store_tool, self.directory / monitor, "summary", "-f", "json"))["bytes"])
-
-    def wait_until(self, line: str, text: str) -> None:
-        wait_for(f"'{text}' in the output of '{line}'", lambda: self.shows(line, text), 90, 0.3)
 
     def wait_for_quorum(self, *names: str) -> None:
         ranks = [rank for rank, name in enumerate(self.hosts) if name in names]

@@ -18,7 +18,7 @@ Sample = dict[str, float]
 
 
 def sample_process(cluster: HostedCluster, monitor: str) -> Sample:
-    heap = re.search(r"(\d+) .*Bytes in use by application", cluster.ask(monitor, "heap", heapcmd="stats"))
+    heap = re.search(r"(\d+) .*Bytes in use by application", cluster.ask_daemon(monitor, "heap", heapcmd="stats"))
     if not heap:
         raise Failure(f"{monitor} reports no heap statistics")
     process = Path(f"/proc/{cluster.processes[monitor].pid}")

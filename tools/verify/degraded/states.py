@@ -50,7 +50,7 @@ class State:
 
     def set_option(self, name: str, value: object) -> None:
         for monitor in self.watched:
-            self.cluster.ask(monitor, "config set", var=name, val=[str(value)])
+            self.cluster.ask_daemon(monitor, "config set", var=name, val=[str(value)])
 
 
 class MonitorDown(State):

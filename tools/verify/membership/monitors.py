@@ -1,7 +1,6 @@
 """Monitors of both programs, each on its own host, that play a history."""
 
 import json
-import socket
 import time
 from collections.abc import Sequence
 from pathlib import Path
@@ -9,7 +8,7 @@ from typing import Any
 
 from history import NAMES, History, Step
 from lab.cluster import Cluster
-from lab.commands import Failure, require, run, wait_for
+from lab.commands import require, run, wait_for
 from lab.hosts import Host, Switch
 from lab.roots import Root
 
@@ -37,7 +36,7 @@ def address(name: str) -> str:
     return f"10.9.0.{NAMES.index(name) + 1}"
 
 
-def final_reports(dump: bytes) -> list[str]:
+def final_reports(dump: str) -> list[str]:
     """The reports of monitors that have missed the last election. No newer version will replace them."""
     reports = []
 
@@ -156,16 +155,9 @@ class Monitors(Cluster):
             run(*self._hosts[one].command("ip", "neighbour", "delete", address(other), "dev", "eth0"))
         self._cuts = []
 
-    def _ask(self, name: str, prefix: str) -> bytes:
-        try:
-            with socket.socket(socket.AF_UNIX) as admin, admin.makefile("rb") as reply:
-                admin.settimeout(30)
-                admin.connect(str(self.directory / f"mon.{name}.asok"))
-                admin.sendall(json.dumps({"prefix": prefix}).encode() + b"\0")
-                text = reply.read(int.from_bytes(reply.read(4)))
-        except OSError as error:
-            raise Failure(f"mon.{name} does not answer: {error}\n{self.last_output(f'mon.{name}')}") from error
-        require(text.startswith(b"{"), f"mon.{name} does not answer '{prefix}': {text!r}")
+    def _ask(self, name: str, prefix: str) -> str:
+        text = self.ask_daemon(f"mon.{name}", prefix, seconds=30)
+        require(text.startswith("{"), f"mon.{name} does not answer '{prefix}': {text!r}")
         return text
 
     def _status(self, name: str) -> Any:

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from lab.cluster import Cluster
-from lab.commands import output_of, require, run, wait_for
+from lab.commands import output_of, run, wait_for
 from lab.hosts import Switch
 from lab.roots import Root, mount_new
 
@@ -52,7 +52,7 @@ class Site(Cluster):
         wait_for(f"the release {release}", lambda: self.query("mon dump")["min_mon_release_name"] == release, 30, 0.5)
         self.add_daemon("mgr.x")
         self.add_osd(0)
-        wait_for("the OSD", lambda: self.shows("osd stat", "1 up"), 90, 0.5)
+        self.wait_until("osd stat", "1 up")
         wait_for("the manager", lambda: self.query("mgr stat")["available"], 180, 1)
 
     def add_user(self, name: str, creator: str = "admin", **capabilities: str) -> None:
@@ -87,17 +87,16 @@ class Site(Cluster):
     def create_volume(self, name: str) -> None:
         self.add_daemon(f"mds.{name}")
         wait_for(f"the volume {name}", lambda: output_of(self.attempt(f"fs volume create {name}")) is not None, 180)
-        wait_for(f"an MDS of {name}", lambda: self.shows(f"fs get {name}", "up:active"), 90, 0.5)
+        self.wait_until(f"fs get {name}", "up:active")
 
     def kill_leader(self) -> None:
         """Kills the leader, and returns at once, so that the next steps run during the election."""
         name = f"mon.{self.query('quorum_status')['quorum_leader_name']}"
-        require(self.is_running(name), f"{name} has crashed:\n{self.last_output(name)}")
+        self.require_running(name)
         self.kill(name)
 
     def require_no_crash(self) -> None:
-        for name in self.processes:
-            require(self.is_running(name), f"{name} has crashed:\n{self.last_output(name)}")
+        self.require_running(*self.processes)
 
 
 @dataclass
