@@ -166,9 +166,8 @@ class StretchCluster(MonitorCluster):
     def __init__(self, server: Server, scratch: Path, stack: contextlib.ExitStack, monbench: str, number: int) -> None:
         self._subnet = f"192.168.{number}"
         self._switch = Switch(f"sites{number}")
-        self._switch.create()
+        self._switch.create(self._address(self.TIEBREAKER))
         stack.callback(self._switch.close)
-        run("ip", "address", "add", f"{self._address(self.TIEBREAKER)}/24", "dev", self._switch.name)
         self._hosts = {self.SITES[member]: self._switch.add_host(f"{self.SITES[member]}{number}", self._address(member)) for member in "ac"}
         super().__init__(server, 5, scratch, stack, monbench)
 

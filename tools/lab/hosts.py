@@ -30,8 +30,11 @@ class Switch:
         self._pid = pid
         self._hosts: dict[str, Host] = {}
 
-    def create(self) -> None:
+    def create(self, address: str = "") -> None:
+        """Creates the bridge. With an address, the bridge's own namespace can reach the hosts."""
         _ip(self._pid, f"link add {self.name} up type bridge")
+        if address:
+            _ip(self._pid, f"address add {address}/24 dev {self.name}")
 
     def connect(self, port: str, pid: int, address: str, mtu: int = 1500) -> None:
         """Gives the network namespace of a process the device eth0, whose other end is a port of the bridge."""

@@ -61,8 +61,7 @@ class HostedCluster(Cluster):
         self._store_tool = programs / "monstore-tool"
         self._monitor = monitor
         self._switch = Switch()
-        self._switch.create()
-        run("ip", "address", "add", "10.9.0.100/24", "dev", self._switch.name)
+        self._switch.create("10.9.0.100")
         self.addresses: dict[str, str] = {}
         self.hosts: dict[str, Host] = {}
 

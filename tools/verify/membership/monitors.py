@@ -71,8 +71,7 @@ class Monitors(Cluster):
 
     def create(self) -> None:
         history = self._history
-        self._switch.create()
-        run("ip", "address", "add", "10.9.0.100/24", "dev", self._switch.name)
+        self._switch.create("10.9.0.100")
         # In a store of ceph-mon, swift-ceph-mon would stay at the release of this machine's Ceph.
         creator = self.root.command("ceph-mon") if self._only_ceph else self._own
         self.create_monitors(creator, OPTIONS, [address(name) for name in history.first])

@@ -115,8 +115,7 @@ class Sites:
             # Debian's bcrypt cannot be loaded in the manager of 18.2. All its modules import it, but only the dashboard uses it.
             mount_new(self.root / "usr/lib/python3/dist-packages/bcrypt")
         self.switch = Switch()
-        self.switch.create()
-        run("ip", "address", "add", f"{ADDRESS}/24", "dev", self.switch.name)
+        self.switch.create(ADDRESS)
 
     def create(self, name: str = "site") -> Site:
         site = Site(self.directory / name, self.root, str(self.programs / "monctl"))
