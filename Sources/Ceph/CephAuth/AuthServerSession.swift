@@ -36,20 +36,6 @@ package enum AuthServerSession: Hashable, Sendable {
         }
     }
 
-    package var method: AuthMethod {
-        switch self {
-        case .none: .none
-        case .cephx: .cephx
-        }
-    }
-
-    package var name: AuthEntityName {
-        switch self {
-        case .none(let name, _): name
-        case .cephx(let session): session.name
-        }
-    }
-
     package var globalID: UInt64 {
         switch self {
         case .none(_, let globalID): globalID

@@ -11,11 +11,6 @@ public enum CRC32C {
         crc32c_extend(seed, bytes.baseAddress, bytes.count)
     }
 
-    /// Returns the checksum of an array of bytes.
-    public static func checksum(_ bytes: [UInt8], seed: UInt32) -> UInt32 {
-        bytes.withUnsafeBytes { checksum($0, seed: seed) }
-    }
-
     /// Returns the checksum of a buffer's readable bytes.
     public static func checksum(_ bytes: ByteBuffer, seed: UInt32) -> UInt32 {
         bytes.withUnsafeReadableBytes { checksum($0, seed: seed) }

@@ -27,7 +27,6 @@ public struct EntityAddress: Hashable, Sendable {
     }
 
     public var kind: Kind? { Kind(rawValue: rawKind) }
-    public var isBlank: Bool { self.socket.family == 0 && rawKind == Kind.none.rawValue }
 
     public func with(kind: Kind) -> EntityAddress {
         var copy = self

@@ -38,8 +38,6 @@ public struct UnknownTail: Sendable {
     }
 
     public var isEmpty: Bool { content == nil }
-    /// The unknown fields, exactly as they were encoded.
-    public var bytes: ByteBuffer { content?.bytes ?? ByteBuffer() }
 
     /// Returns the envelope version for a body of `version`: the newer writer's version if the tail will
     /// follow that body, otherwise `version` itself.

@@ -4,7 +4,6 @@ extension MessageType {
     // All programs
     package static let shutdown = MessageType(1)
     package static let ping = MessageType(2)
-    package static let nop = MessageType(0x607)
     package static let command = MessageType(97)
     package static let commandReply = MessageType(98)
 

@@ -5,7 +5,6 @@ import CephPlacement
 /// The value at `osd_snap/purged_epoch_EPOCH`: snapshots by pool that were removed from every OSD in that epoch.
 public struct PurgedEpoch: Hashable, Sendable {
     public var pools: CephMap<Int64, SnapIntervalSet>
-    public init(_ pools: CephMap<Int64, SnapIntervalSet> = [:]) { self.pools = pools }
 }
 
 extension PurgedEpoch: CephRecord {

@@ -8,9 +8,4 @@ public enum RecordCatalog {
         OSDMapRecords.all, CrushRecords.all, ClusterRecords.all, PGMapRecords.all, AuthRecords.all,
         LogRecords.all,
     ].flatMap(\.self)
-
-    /// The type with Ceph's name `name`, or nil.
-    public static func type(named name: String) -> (any CephRecord.Type)? {
-        all.first { $0.cephTypeName == name }
-    }
 }

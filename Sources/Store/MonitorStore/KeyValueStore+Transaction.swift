@@ -57,20 +57,6 @@ extension KeyValueStore {
         return keys
     }
 
-    /// Frees the space of overwritten and erased values of a prefix.
-    public func compact(prefix: String) throws {
-        let range = StoreKey.range(of: prefix)
-        try compact(from: range.from, to: range.to)
-    }
-
     /// Frees the space of overwritten and erased values in the whole store.
     public func compactAll() throws { try compact(from: nil, to: nil) }
-
-    /// Erases every key of a prefix.
-    public func erase(prefix: String) throws {
-        let range = StoreKey.range(of: prefix)
-        var batch = WriteBatch()
-        for key in try keys(from: range.from, to: range.to) { batch.erase(key) }
-        try write(batch, sync: true)
-    }
 }

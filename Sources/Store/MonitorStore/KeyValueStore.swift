@@ -65,9 +65,6 @@ public struct WriteBatch {
     /// An empty batch.
     public init() {}
 
-    /// Whether the batch has no operations.
-    public var isEmpty: Bool { operations.isEmpty }
-
     /// Adds a put.
     /// - Parameters:
     ///   - key: a combined key (prefix, zero byte, key).

@@ -165,9 +165,6 @@ public struct MonitorDirectory: Sendable {
         return max(release ?? .pacific, .pacific)
     }
 
-    /// The path of the monitor's keyring.
-    public var keyringPath: String? { path.map { "\($0)/keyring" } }
-
     /// The engine that `kv_backend` names. If that file is missing or corrupt, the engine is detected from the database's
     /// files.
     public var engine: StoreEngine {
@@ -198,5 +195,4 @@ public struct MonitorDirectory: Sendable {
         guard let path, let bytes = contentsIfReadable(of: "\(path)/\(name)") else { return nil }
         return String(cephBytes: bytes).split(separator: "\n").first.map(String.init)
     }
-
 }

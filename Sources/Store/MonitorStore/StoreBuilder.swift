@@ -127,16 +127,9 @@ public final class StoreBuilder: DatabaseBuilder {
 extension LevelDBStore {
     /// Frees the space of all overwritten and erased values of a database that is not open. This is much
     /// faster than opening and compacting it, and a corrupt block stops it before anything is changed.
-    /// - Returns: false, with the database unchanged, if the disk lacks the free space for both old and new
-    ///   files, or if the tables need Bloom filters.
-    public static func compactClosed(path: String, options: LevelDBOptions = LevelDBOptions()) throws -> Bool
-    {
-        try rewrite(path: path, options: options, onlyIfSmaller: false) != nil
-    }
-
-    /// Like ``compactClosed(path:options:)``.
     /// - Parameter onlyIfSmaller: whether to keep the old files unless the new ones are smaller.
-    /// - Returns: the data that was read, or nil in place of false.
+    /// - Returns: the data that was read; nil, with the database unchanged, if the disk lacks the free space for both
+    ///   old and new files, or if the tables need Bloom filters.
     package static func rewrite(path: String, options: LevelDBOptions, onlyIfSmaller: Bool) throws
         -> LiveData?
     {
@@ -154,18 +147,6 @@ extension LevelDBStore {
         case .done: return live
         case .noSpace: return nil
         case .locked: throw StoreError(.locked, "\(path) is open in another process; stop it first")
-        }
-    }
-
-    /// Opens a database and lets LevelDB compact it incrementally, which needs less free space. If even that
-    /// space is missing, LevelDB's unfinished files are removed.
-    public static func compactOpened(path: String, options: LevelDBOptions = LevelDBOptions()) throws {
-        func openAndCompact() throws { try LevelDBStore(path: path, options: options).compactAll() }
-        do {
-            try openAndCompact()
-        } catch let error as StoreError where error.kind == .inputOutput {
-            try? DatabaseRewrite.tidy(path: path)
-            throw error
         }
     }
 }

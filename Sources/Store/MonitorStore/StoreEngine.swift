@@ -33,17 +33,6 @@ public enum StoreEngine: String, CaseIterable, Sendable {
         case .rocksdb: try RocksDBBuilder(path: path, options: options.rocksdb)
         }
     }
-
-    /// Frees the space of all overwritten and erased values of a database that is not open.
-    public func compact(_ path: String, options: StoreOptions = StoreOptions()) throws {
-        switch self {
-        case .leveldb:
-            if try LevelDBStore.compactClosed(path: path, options: options.leveldb) { return }
-            try LevelDBStore.compactOpened(path: path, options: options.leveldb)
-        case .rocksdb:
-            try RocksDBStore(path: path, options: options.rocksdb).compactAll()
-        }
-    }
 }
 
 /// The options of all engines. A store uses those of its own engine.

@@ -78,12 +78,6 @@ public final class StoreExchange {
             "\(stem).\(keptSuffix)-\((Self.numbered(keptSuffix, of: database).last?.number ?? 0) + 1)"
     }
 
-    /// The directory in which the new database is built until it is complete.
-    public static func unfinishedCopy(of database: String) -> String {
-        let stem = DatabaseDirectory.canBeExchanged(database) ? database : innerStem(of: database)
-        return UnfinishedDirectory.path(for: "\(stem).converting")
-    }
-
     /// Exchanges the databases. The new one must be complete and closed. If the old one stays, the new one is removed.
     public func run() throws {
         defer { if directory.unfinishedMove == nil { DatabaseDirectory.remove(newDatabase) } }

@@ -15,7 +15,6 @@ extension StoreKey {
     package static let featureSet = Self(StorePrefix.monitor, StoreKeyName.featureSet)
     package static let joined = Self(StorePrefix.monitor, StoreKeyName.joined)
     package static let electionEpoch = Self(StorePrefix.monitor, StoreKeyName.electionEpoch)
-    package static let writeableTest = Self(StorePrefix.monitor, StoreKeyName.writeableTest)
     package static let connectivityScores = Self(StorePrefix.monitor, StoreKeyName.connectivityScores)
     package static let fingerprint = Self(StorePrefix.monitor, StoreKeyName.fingerprint)
 

@@ -132,6 +132,8 @@ struct RecordedExchangeTests {
             guard case .authData(_, let data) = change else { return nil }
             return try CephDecoder.decode(KeyServerData.Incremental.self, from: data)
         }
-        #expect(changes.contains(KeyServerData.Incremental(keys.data.rotatingUpdate)))
+        let rotation = KeyServerData.RotatingUpdate(
+            version: keys.data.rotatingVersion, secrets: keys.data.rotatingSecrets)
+        #expect(changes.contains(KeyServerData.Incremental(rotation)))
     }
 }

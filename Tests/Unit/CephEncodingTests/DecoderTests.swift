@@ -231,14 +231,16 @@ import Testing
 @Suite struct CRC32CTests {
     @Test func `The checksum is Ceph's: no inversions`() {
         // The check value of CRC-32C, e3069283, is that of inverted input and output.
-        #expect(~CRC32C.checksum(Array("123456789".utf8), seed: .max) == 0xe306_9283)
-        #expect(CRC32C.checksum([], seed: 7) == 7)
+        #expect(~CRC32C.checksum(ByteBuffer(string: "123456789"), seed: .max) == 0xe306_9283)
+        #expect(CRC32C.checksum(ByteBuffer(), seed: 7) == 7)
     }
 
     @Test func `A checksum can continue from an earlier one`() {
         let bytes = (0..<1000).map { UInt8(truncatingIfNeeded: $0 &* 7) }
-        let first = CRC32C.checksum(Array(bytes[..<377]), seed: 0)
-        #expect(CRC32C.checksum(Array(bytes[377...]), seed: first) == CRC32C.checksum(bytes, seed: 0))
+        let first = CRC32C.checksum(ByteBuffer(bytes: bytes[..<377]), seed: 0)
+        #expect(
+            CRC32C.checksum(ByteBuffer(bytes: bytes[377...]), seed: first)
+                == CRC32C.checksum(ByteBuffer(bytes: bytes), seed: 0))
     }
 
     @Test func `Long input, which takes the vectorized path, has the same checksum`() {
@@ -246,9 +248,10 @@ import Testing
             let bytes = (0..<count).map { UInt8(truncatingIfNeeded: $0 &* $0 &+ count) }
             var pieces = UInt32.max
             for start in stride(from: 0, to: count, by: 100) {
-                pieces = CRC32C.checksum(Array(bytes[start..<min(start + 100, count)]), seed: pieces)
+                pieces = CRC32C.checksum(
+                    ByteBuffer(bytes: bytes[start..<min(start + 100, count)]), seed: pieces)
             }
-            #expect(CRC32C.checksum(bytes, seed: .max) == pieces, "\(count) bytes")
+            #expect(CRC32C.checksum(ByteBuffer(bytes: bytes), seed: .max) == pieces, "\(count) bytes")
         }
     }
 }

@@ -37,7 +37,6 @@ private struct Record: TailKeeping, CephCodable, Equatable {
         let newer: [UInt8] = [4, 2, 5, 0, 0, 0, 10, 20, 30, 40, 50]
         var record = try record(newer)
         #expect(record.second == 20)
-        #expect(record.unknownTail.bytes == ByteBuffer(bytes: [30, 40, 50]))
         #expect(CephEncoder.encode(record) == ByteBuffer(bytes: newer))
         record.first = 11
         #expect(CephEncoder.encode(record) == ByteBuffer(bytes: [4, 2, 5, 0, 0, 0, 11, 20, 30, 40, 50]))

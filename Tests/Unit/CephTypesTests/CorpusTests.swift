@@ -42,7 +42,7 @@ struct CorpusTests {
     }
 
     private func record(_ name: String) throws -> any CephRecord.Type {
-        try #require(RecordCatalog.type(named: name))
+        try #require(RecordCatalog.all.first { $0.cephTypeName == name })
     }
 
     @Test("Every object decodes to its last byte", arguments: decodableTypes)

@@ -21,12 +21,6 @@ import Testing
         return map
     }
 
-    @Test func `An incremental names the profiles that it adds`() {
-        var incremental = OSDMap.Incremental()
-        incremental.setProfile("wide", ["k": "8"])
-        #expect(incremental.addsProfile("wide") && !incremental.addsProfile("default"))
-    }
-
     @Test func `A map has the same bytes whether or not earlier maps were written first`() throws {
         var writer = OSDMapWriter()
         var map = try map()

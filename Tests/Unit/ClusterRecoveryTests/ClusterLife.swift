@@ -193,3 +193,12 @@ struct ClusterLife {
         live.removed.insert(item)
     }
 }
+
+extension KeyValueStore {
+    /// Erases every key of a prefix.
+    func erase(prefix: String) throws {
+        var transaction = StoreTransaction()
+        for key in try keys(of: prefix) { transaction.erase(prefix, key) }
+        try apply(transaction)
+    }
+}

@@ -127,12 +127,16 @@ import Testing
             #expect(lock != nil)
             #expect(try DatabaseLock.take(path) == nil)
             #expect(throws: StoreError.self) { try LevelDBStore(path: path) }
-            #expect(throws: StoreError.self) { try LevelDBStore.compactClosed(path: path) }
+            #expect(throws: StoreError.self) {
+                try LevelDBStore.rewrite(path: path, options: LevelDBOptions(), onlyIfSmaller: false)
+            }
             #expect(try Program.run(tool, [path, "compact"]).status == 75)
             #expect(try Program.run(tool, [path, "set", "a", "b", "ver", "1", "--no-undo"]).status == 75)
         }
         let database = try LevelDBStore(path: path)
-        #expect(throws: StoreError.self) { try LevelDBStore.compactClosed(path: path) }
+        #expect(throws: StoreError.self) {
+            try LevelDBStore.rewrite(path: path, options: LevelDBOptions(), onlyIfSmaller: false)
+        }
         // Checking the lock must not have released it.
         #expect(try Program.run(tool, [path, "compact"]).status == 75)
         extendLifetime(database)

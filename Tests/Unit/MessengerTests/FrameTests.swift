@@ -112,7 +112,9 @@ struct FrameTests {
         #expect(bytes.readableBytes == 32 + 8 + 4)
         let start: [UInt8] = [20, 1, 8, 0, 0, 0, 8, 0] + [UInt8](repeating: 0, count: 20)
         #expect(Array(bytes.readableBytesView.prefix(28)) == start)
-        #expect(bytes.getInteger(at: 28, endianness: .little) == CRC32C.checksum(start, seed: 0))
+        #expect(
+            bytes.getInteger(at: 28, endianness: .little)
+                == CRC32C.checksum(ByteBuffer(bytes: start), seed: 0))
         #expect(Array(bytes.readableBytesView[32..<40]) == [5, 0, 0, 0, 0, 0, 0, 0])
     }
 

@@ -69,7 +69,7 @@ import Testing
             let (sum, average) = (submits["sum"] as? Double ?? 0, submits["avgtime"] as? Double ?? 0)
             #expect(count >= 1 && sum > 0 && abs(sum / Double(count) - average) < 1e-6)
 
-            try store.compact(prefix: "test")
+            try store.compact(from: StoreKey.range(of: "test").from, to: StoreKey.range(of: "test").to)
             #expect(try Self.number(dump(), "leveldb", "leveldb_compact_range") == 1)
             #expect(try Self.number(dump(), "leveldb", "leveldb_compact") == 0)
             try store.compactAll()

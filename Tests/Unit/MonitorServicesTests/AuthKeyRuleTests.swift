@@ -127,7 +127,7 @@ import Testing
         let text = String(buffer: try bench.ask("auth dump-keys", ["format": "json"]).output)
         let keys = bench.services.auth.state.keys
         let rotating = try #require(keys.rotatingSecrets.values.first)
-        let secret = try #require(rotating.previous)
+        let secret = try #require(rotating.secrets.elements.first?.value)
         let key = secret.key
         #expect(
             text.hasPrefix(

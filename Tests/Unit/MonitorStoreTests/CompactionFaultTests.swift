@@ -133,7 +133,9 @@ import Testing
         try store.write(trim, sync: false)
         #expect(try store.keys(of: "rounds") == ["1", "2", "3"])
         #expect(try !store.contains(prefix: "snapshots"))
-        try store.erase(prefix: "rounds")
+        var erasure = StoreTransaction()
+        for key in try store.keys(of: "rounds") { erasure.erase("rounds", key) }
+        try store.apply(erasure)
         #expect(try store.keys(of: "rounds").isEmpty)
         #expect(#expect(throws: StoreError.self) { try store.keys(of: "test") }?.kind == .corruption)
     }

@@ -136,7 +136,7 @@ import Testing
 
     @Test func `a closed LevelDB database is compacted without opening it`() throws {
         try put("a", size: 10, in: open())
-        try StoreEngine.leveldb.compact(path)
+        _ = try LevelDBStore.rewrite(path: path, options: LevelDBOptions(), onlyIfSmaller: false)
         #expect(try FileSystem.names(in: path).filter { $0.hasSuffix(".log") } == [])
         #expect(try SnapshotStore(path: path).keys(of: "p") == ["a"])
     }

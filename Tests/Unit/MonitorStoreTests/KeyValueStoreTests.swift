@@ -50,8 +50,8 @@ import Testing
         try StoreEngine.leveldb.build(path).finish()
         var options = LevelDBOptions()
         options.bloomSize = 10
-        #expect(try !LevelDBStore.compactClosed(path: path, options: options))
-        #expect(try LevelDBStore.compactClosed(path: path))
+        #expect(try LevelDBStore.rewrite(path: path, options: options, onlyIfSmaller: false) == nil)
+        #expect(try LevelDBStore.rewrite(path: path, options: LevelDBOptions(), onlyIfSmaller: false) != nil)
     }
 
     @Test func `Keys are found, in order, until they are erased`() throws {

@@ -58,7 +58,7 @@ import Testing
         }
         try fill(store, rounds: 60)
         let before = try SnapshotStore(path: path).snapshot.totalBytes
-        try store.compact(prefix: "p")
+        try store.compact(from: StoreKey.range(of: "p").from, to: StoreKey.range(of: "p").to)
         try store.compactAll()
         let after = try SnapshotStore(path: path).snapshot.totalBytes
         #expect(after < before / 4, "\(before) -> \(after)")
@@ -70,7 +70,7 @@ import Testing
         let store = try open()
         try fill(store, rounds: 3)
         _ = try store.value(of: StoreKey("p", "1"))
-        try store.compact(prefix: "p")
+        try store.compact(from: StoreKey.range(of: "p").from, to: StoreKey.range(of: "p").to)
         let counters = Dictionary(uniqueKeysWithValues: store.counters.counters.map { ($0.name, $0.value) })
         #expect(counters["get"] == .counter(1))
         #expect(counters["submit_transaction"] == .counter(1))

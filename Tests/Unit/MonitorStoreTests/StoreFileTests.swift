@@ -59,9 +59,11 @@ import Testing
             transaction.put("big", "key", ByteBuffer(repeating: 1, count: 1 << 20))
             transaction.put("bigger", "key", version: 1)
             try store.apply(transaction)
-            try store.erase(prefix: "big")
+            var erasure = StoreTransaction()
+            for key in try store.keys(of: "big") { erasure.erase("big", key) }
+            try store.apply(erasure)
         }
-        try engine.compact(path, options: options)
+        try MonitorDirectory(path: path).compactByEngine(from: nil, to: nil, options: options)
         #expect(DatabaseDirectory.size(of: path) < 500_000)
         #expect(try SnapshotStore(path: path).keys(of: "big") == [])
         #expect(try SnapshotStore(path: path).keys(of: "bigger") == ["key"])

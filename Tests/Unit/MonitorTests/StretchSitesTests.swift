@@ -11,7 +11,7 @@ import Testing
     /// `a` and `b` in `west`, `c` and `d` in `east`, and the tiebreaker `e` in a third location.
     private let map: MonMap = {
         var map = MonMap()
-        map.persistentFeatures = .persistent
+        map.persistentFeatures = .supported
         for (name, site) in [("a", "west"), ("b", "west"), ("c", "east"), ("d", "east"), ("e", "third")] {
             map.add(
                 MonInfo(

@@ -97,7 +97,8 @@ import Testing
         for name in MapVersions.maps {
             guard let old = try? versions.map(name, version: 1), let new = try? versions.map(name, version: 3)
             else { continue }
-            _ = ValueDifference.all(from: ValueTree(of: old), to: ValueTree(of: new))
+            _ = ValueDifference.all(
+                from: ValueTree(of: old, level: .pacific), to: ValueTree(of: new, level: .pacific))
         }
     }
 

@@ -112,7 +112,8 @@ struct RestorableItemsTests {
         ] {
             let entity = try #require(AuthEntityName(name))
             let keyring = KeyRing([entity: EntityAuth(key: CryptoKey(), capTexts: [("mon", cap)])])
-            let thing = RestorableItem(.auth, name, summary: "", script: LostKeys.script(keyring, name: name))
+            let thing = RestorableItem(
+                .auth, name, summary: "", script: LostKeys.script(keyring, name: name, release: .pacific))
             let isPlain = name == "client.a b"
             #expect(commands(thing).contains("<<'END'") == isPlain, "\(name) \(cap)")
             guard !isPlain, case .ceph(_, .bytes(let file)?)? = thing.script.steps.first else { continue }

@@ -22,7 +22,8 @@ struct MapHistory {
         var change = OSDMap.Incremental(epoch: last.epoch + 1, fsid: last.fsid)
         change.modified = UTime(seconds: time)
         body(&change)
-        let next = try last.applying(change)
+        var next = last
+        try next.apply(change)
         let features = next.encodingFeatures
         let (full, crc) = next.encodedWithCRC(features: features)
         change.fullCRC = crc

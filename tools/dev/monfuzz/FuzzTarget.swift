@@ -59,12 +59,12 @@ extension FuzzTarget {
         _ = CephFormatter.format(value, as: .json)
         switch value {
         case let map as OSDMap:
-            _ = map.printed
+            _ = map.printed(at: .pacific)
             let mapper = PGMapper(map)
             for (number, pool) in map.pools.elements.prefix(4) {
                 for seed in 0..<min(pool.pgNum, 4) { mapper.locate(PGID(pool: number, seed: seed)) }
             }
-        case let map as CrushMap: _ = try? map.decompiled()
+        case let map as CrushMap: _ = try? map.decompiled(at: .pacific)
         default: break
         }
     }

@@ -15,11 +15,6 @@ public struct AuthEntityName: Hashable, Sendable {
         self.id = id
     }
 
-    /// Creates the auth name of a daemon or client from its messenger name.
-    public init(_ name: EntityName) {
-        self.init(name.type, String(name.number))
-    }
-
     /// Parses `type.id`; returns nil if there is no dot or the type is unknown. The id may be empty and may
     /// contain dots.
     public init?(_ text: some StringProtocol) {

@@ -3,13 +3,6 @@ import NIOCore
 
 /// Validates capabilities before the monitor stores them (`AuthMonitor::valid_caps`).
 public enum CapsValidation {
-    /// Checks one capability's syntax as Ceph 16.2 does.
-    public static func validate(
-        service: String, text: String, allServices: Bool = true
-    ) throws(CapSyntaxError) {
-        try validate(service: service, text: text, release: .pacific, allServices: allServices)
-    }
-
     /// Checks one capability's syntax.
     /// - Parameters:
     ///   - service: `mon`, `osd`, `mds` or `mgr`.
@@ -30,11 +23,6 @@ public enum CapsValidation {
         case "mds": try MDSCapSyntax.check(text, release: release)
         default: throw CapSyntaxError("unknown cap type '\(service)'")
         }
-    }
-
-    /// Checks a command's argument list, in which services and capabilities alternate, as Ceph 16.2 does.
-    public static func validate(_ list: [String], allServices: Bool = true) throws(CapSyntaxError) {
-        try validate(list, release: .pacific, allServices: allServices)
     }
 
     /// Checks a command's argument list, in which services and capabilities alternate.

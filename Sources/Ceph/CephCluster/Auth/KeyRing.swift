@@ -13,11 +13,6 @@ public struct KeyRing: Hashable, Sendable {
 
     /// Creates the keyring that `auth export` prints.
     public init(_ data: KeyServerData) { keys = data.secrets }
-
-    /// Adds the entries of another keyring, replacing those with the same name.
-    public mutating func merge(_ other: KeyRing) {
-        for (name, auth) in other.keys { keys[name] = auth }
-    }
 }
 
 extension KeyRing {

@@ -23,11 +23,6 @@ public struct KeyServerData: Hashable, Sendable {
         self.rotatingSecrets = rotatingSecrets
     }
 
-    /// The rotating keys as an incremental carries them.
-    public var rotatingUpdate: RotatingUpdate {
-        RotatingUpdate(version: rotatingVersion, secrets: rotatingSecrets)
-    }
-
     /// Applies a change to one entity or to the rotating keys. The caller must update the version.
     /// - Throws: `CephDecodingError` if the incremental's rotating keys cannot be decoded.
     public mutating func apply(_ incremental: Incremental) throws {

@@ -30,8 +30,6 @@ public struct MonCap: Hashable, Sendable {
     /// `allow *`
     public static let allowAll = MonCap(text: "allow *", grants: [MonCapGrant(.any)])
 
-    public var allowsAll: Bool { grants.contains(where: \.allowsAll) }
-
     /// Whether `name` at `peer` may make a request (`MonCap::is_capable`).
     /// - Parameters:
     ///   - service: the service that the request addresses: `mon`, `osd`, `auth`, `config-key`, …

@@ -52,7 +52,6 @@ public struct RotatingSecrets: Hashable, Sendable {
         self.maxVersion = maxVersion
     }
 
-    public var previous: ExpiringCryptoKey? { secrets.elements.first?.value }
     public var current: ExpiringCryptoKey? { secrets.elements.dropFirst().first?.value }
     public var next: ExpiringCryptoKey? { secrets.elements.last?.value }
 

@@ -3,7 +3,7 @@ import CephEncoding
 /// Parses addresses in option values. The protocol defaults to `v2`.
 enum ConfigAddressReader {
     /// Parses one address. 16.2 ignores trailing text, and later releases refuse it.
-    static func address(_ text: String, at release: CephRelease = .pacific) -> EntityAddress? {
+    static func address(_ text: String, at release: CephRelease) -> EntityAddress? {
         var reader = AddressReader(text, isOption: true)
         let address = reader.address(orElse: .msgr2)
         return reader.isAtEnd || release < .quincy ? address : nil

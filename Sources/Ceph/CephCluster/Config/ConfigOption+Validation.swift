@@ -20,11 +20,6 @@ extension ConfigOption {
         return value
     }
 
-    /// The normalized text that is stored for a value, or the reason why the value is invalid.
-    public func validate(_ text: String) -> Result<String, ConfigValueError> {
-        Result { () throws(ConfigValueError) in try parse(text).description }
-    }
-
     /// Applies the option's own check (`Option::pre_validate`).
     /// - Returns: the text, normalized if the check does that: the debug level `5` becomes `5/5`.
     public func preValidate(_ text: String) throws(ConfigValueError) -> String {

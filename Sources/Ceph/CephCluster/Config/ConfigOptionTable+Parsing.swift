@@ -222,7 +222,7 @@ extension ConfigOption.ValueType {
         case .size: UInt64(text).map { .size($0) }
         case .secs: Int64(text).map { .seconds($0) }
         case .millisecs: Int64(text).map { .milliseconds($0) }
-        case .addr: ConfigAddressReader.address(text).map { .address($0) }
+        case .addr: ConfigAddressReader.address(text, at: .pacific).map { .address($0) }
         case .addrvec: ConfigAddressReader.addresses(text).map { .addresses($0) }
         case .uuid: CephUUID(text).map { .uuid($0) }
         }

@@ -8,7 +8,7 @@ extension FSMap {
     /// - Parameter health: the last health report of each MDS, by global id. Daemons without a report are skipped.
     /// - Parameter level: the cluster's release, which determines how metrics are numbered.
     public func healthChecks(
-        withHealth health: CephMap<UInt64, MDSHealth> = [:], at level: CephRelease = .newest
+        withHealth health: CephMap<UInt64, MDSHealth> = [:], at level: CephRelease
     ) -> HealthCheckMap {
         var checks = HealthCheckMap()
         for (gid, info) in allInfo { health[gid]?.addChecks(of: info, at: level, to: &checks) }

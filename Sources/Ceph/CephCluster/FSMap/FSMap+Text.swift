@@ -70,10 +70,7 @@ extension MDSInfo {
     fileprivate var status: String { state.name + (isLaggy ? "(laggy or crashed)" : "") }
 }
 
-extension FSMap: CustomStringConvertible {
-    /// The output of `ceph fs dump`, with a final newline.
-    public var description: String { text(at: .pacific) }
-
+extension FSMap {
     /// The output of `ceph fs dump` in the given release.
     public func text(at level: CephRelease) -> String {
         func flag(_ value: Bool) -> String { value ? "1" : "0" }

@@ -50,10 +50,7 @@ extension Filesystem: CephRecord, TailKeeping {
     }
 }
 
-extension Filesystem: CustomStringConvertible {
-    /// The output of `ceph fs get`, with a final newline.
-    public var description: String { text(at: .pacific) }
-
+extension Filesystem {
     /// The output of `ceph fs get` in the given release.
     public func text(at level: CephRelease) -> String {
         "Filesystem '\(mdsMap.fsName)' (\(fscid))\n\(mdsMap.text(at: level))"

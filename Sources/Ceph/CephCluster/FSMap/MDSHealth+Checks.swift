@@ -63,12 +63,6 @@ extension MDSHealth.Metric {
     /// The check's summary; `%num%` stands for the number of metrics.
     public func summary(at level: CephRelease) -> String { kind(at: level).summary }
 
-    /// ``code(at:)`` in the newest release.
-    public var code: String { code(at: .newest) }
-
-    /// ``summary(at:)`` in the newest release.
-    public var summary: String { summary(at: .newest) }
-
     /// Whether this is the test metric.
     func isDummy(at level: CephRelease) -> Bool { code(at: level) == Self.dummy.code }
 }

@@ -14,9 +14,6 @@ extension MDSMap {
     /// The MDS that holds a rank.
     public func info(ofRank rank: Int32) -> MDSInfo? { up[rank].flatMap { info[$0] } }
 
-    /// The state of the MDS that holds a rank; `null` if there is none.
-    public func state(ofRank rank: Int32) -> MDSState { info(ofRank: rank)?.state ?? .null }
-
     /// Whether a rank is up or failed. A damaged rank is neither.
     public func isIn(_ rank: Int32) -> Bool { up.contains(rank) || failed.contains(rank) }
 

@@ -48,10 +48,7 @@ extension MDSMap: CephDumpable {
     }
 }
 
-extension MDSMap: CustomStringConvertible {
-    /// The output of `ceph fs dump`: one tab-separated name and value per line, then the daemons by rank.
-    public var description: String { text(at: .pacific) }
-
+extension MDSMap {
     /// The output of `ceph fs dump` in the given release.
     public func text(at level: CephRelease) -> String {
         let map = completed

@@ -87,7 +87,7 @@ public struct MDSMap: Hashable, Sendable {
 
     /// Applies the fix-ups that Ceph 16.2 applies to every map it reads, so that the next encoding matches Ceph's:
     /// inline data is supported since nautilus, and a daemon without a compat set gets the file system's. ``dump(to:)``
-    /// and ``description`` show the completed map. Decoding does not call this, so a map that is only read keeps its
+    /// and ``text(at:)`` show the completed map. Decoding does not call this, so a map that is only read keeps its
     /// bytes.
     public mutating func completeCompat() {
         compat.incompat.insert(.mdsInline)

@@ -28,18 +28,6 @@ public struct ClogType: RawRepresentable, Hashable, Sendable {
         }
     }
 
-    /// Parses a level as the log options accept it (`string_to_clog_type`).
-    public init?(option: String) {
-        switch option.lowercased() {
-        case "debug", "dbg": self = .debug
-        case "info", "inf": self = .info
-        case "warning", "warn", "wrn": self = .warn
-        case "error", "err": self = .error
-        case "security", "sec": self = .security
-        default: return nil
-        }
-    }
-
     /// `clog_type_to_string`; nil for a number that Ceph does not know.
     public var name: String? {
         switch self {
@@ -63,18 +51,6 @@ public struct ClogType: RawRepresentable, Hashable, Sendable {
         default: nil
         }
     }
-
-    /// The syslog priority for a name in options such as `mon_cluster_log_file_level`. An unknown name means
-    /// `LOG_DEBUG`, which lets everything through.
-    public static func syslogPriority(named name: String) -> Int {
-        switch name.lowercased() {
-        case "info", "notice": 6
-        case "warning", "warn": 4
-        case "error", "err": 3
-        case "crit", "critical", "emerg": 2
-        default: 7
-        }
-    }
 }
 
 extension ClogType: CustomStringConvertible {
@@ -93,7 +69,6 @@ extension ClogType: CustomStringConvertible {
 
 /// The names of the log's channels.
 public enum LogChannel {
-    public static let none = "none"
     public static let cluster = "cluster"
     public static let audit = "audit"
 }

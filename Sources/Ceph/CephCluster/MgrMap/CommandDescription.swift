@@ -17,8 +17,6 @@ public struct CommandDescription: Hashable, Sendable {
         /// The command is meant for polling, so it is not logged.
         public static let poll = Flags(rawValue: 1 << 4)
         public static let hidden = Flags(rawValue: 1 << 5)
-        /// The command is sent directly to a daemon (`ceph tell`).
-        public static let tell = Flags(rawValue: 1 << 6)
     }
 
     /// The command's words and parameters: `osd df name=output_method,type=CephChoices,…`.

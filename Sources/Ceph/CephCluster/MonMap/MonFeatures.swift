@@ -36,8 +36,6 @@ public struct MonFeatures: OptionSet, Hashable, Sendable {
         ]
         return additions.reduce(supported) { $1.0 <= release ? $0.union($1.1) : $0 }
     }
-    /// The features that become permanent once the whole quorum has them.
-    public static let persistent = supported
     /// The features that came with 19.2.6 and 20.2.4. Earlier monitors of those releases cannot open a store that has them.
     package static let ofPointReleases: MonFeatures = [.cephxAES256K, .nvmeofBeaconDiff]
     /// The part of ``ofPointReleases`` that a version of Ceph has, such as `[19, 2, 6]`.
@@ -45,9 +43,6 @@ public struct MonFeatures: OptionSet, Hashable, Sendable {
         guard version.lexicographicallyPrecedes([20, 2, 4]) else { return ofPointReleases }
         return version.first == 19 && !version.lexicographicallyPrecedes([19, 2, 6]) ? .cephxAES256K : []
     }
-
-    /// The features that an operator may set and unset.
-    public static let optional: MonFeatures = [.osdMapPrune]
 
     private static let names: [(MonFeatures, String)] = [
         (.kraken, "kraken"), (.luminous, "luminous"), (.mimic, "mimic"), (.osdMapPrune, "osdmap-prune"),

@@ -51,10 +51,7 @@ extension MonMap: CephDumpable {
     }
 }
 
-extension MonMap: CustomStringConvertible {
-    /// The output of `ceph mon dump` and `monmaptool --print`, with a final newline.
-    public var description: String { text(at: .pacific) }
-
+extension MonMap {
     /// The output of `ceph mon dump` in the given release.
     public func text(at level: CephRelease) -> String {
         var lines = [

@@ -55,9 +55,6 @@ public struct MonMap: Hashable, Sendable {
 
     public func contains(_ name: String) -> Bool { monitors.contains(name) }
 
-    /// Whether any monitor has this address.
-    public func contains(_ address: EntityAddress) -> Bool { name(of: address) != nil }
-
     /// The monitor that listens at this address.
     public func name(of address: EntityAddress) -> String? {
         monitors.first { $0.value.publicAddresses.addresses.contains(address) }?.key

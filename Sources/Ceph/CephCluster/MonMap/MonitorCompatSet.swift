@@ -4,7 +4,6 @@ import CephEncoding
 
 extension CompatSet.Feature {
     public static let monInitial = Self(1, "initial feature set (~v.18)")
-    public static let monGlobalVersion = Self(2, "global version sequencing (v0.52)")
     public static let monSinglePaxos = Self(3, "single paxos with k/v store (v0.?)")
     public static let monErasureCodes = Self(4, "support erasure code pools")
     public static let monOSDMapEncoding = Self(5, "new-style osdmap encoding")
@@ -48,14 +47,5 @@ extension CompatSet {
             set.incompat.insert(feature)
         }
         return set
-    }
-
-    /// The oldest release, 16.2 or later, whose monitor can open a store that requires these features.
-    public var impliedRelease: CephRelease {
-        // 19.2.6 has the ciphers too, so they imply no release.
-        let needed = Self.additions.last { _, features in
-            features.contains { $0 != .monCephXAES256K && incompat.contains($0) }
-        }
-        return needed?.0 ?? .pacific
     }
 }

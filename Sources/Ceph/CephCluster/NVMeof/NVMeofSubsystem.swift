@@ -66,7 +66,6 @@ public struct NVMeofSubsystemChanges: Hashable, Sendable {
         public init(rawValue: UInt32) { self.rawValue = rawValue }
 
         public static let added = Kind(rawValue: 0)
-        public static let changed = Kind(rawValue: 1)
         public static let deleted = Kind(rawValue: 2)
     }
 

@@ -5,7 +5,6 @@ import NIOCore
 /// A u64 that is stored without an envelope, such as `first_committed`, `election_epoch` or `joined`.
 public struct StoredNumber: Hashable, Sendable {
     public var number: UInt64
-    public init(_ number: UInt64) { self.number = number }
 }
 
 extension StoredNumber: CephRecord {

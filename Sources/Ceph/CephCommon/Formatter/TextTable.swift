@@ -50,12 +50,6 @@ public struct TextTable: Sendable {
         rows.append(cells)
     }
 
-    /// Removes all rows and resets each column to the width of its heading.
-    public mutating func removeAllRows() {
-        rows = []
-        for index in columns.indices { columns[index].width = length(of: columns[index].heading) }
-    }
-
     private func length(of text: String) -> Int { countsCharacters ? text.count : text.cephBytes.count }
 
     private func pad(_ text: String, to width: Int, _ alignment: Alignment) -> String {

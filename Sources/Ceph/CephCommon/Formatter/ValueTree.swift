@@ -14,9 +14,6 @@ public indirect enum ValueTree: Hashable, Sendable {
     /// An object's members, in the order in which they were dumped.
     case object([Member])
 
-    /// Builds the tree from the dump of `value`.
-    public init(of value: some CephDumpable) { self.init(of: value, level: .pacific) }
-
     /// Builds the tree from the dump of `value`, with the fields of a release.
     public init(of value: some CephDumpable, level: CephRelease) {
         let backend = ValueTreeBackend()

@@ -17,13 +17,6 @@ public enum CrushHash {
         c = (c &- a &- b) ^ (b &>> 15)
     }
 
-    public static func hash(_ a: UInt32) -> UInt32 {
-        var (a, b, x, y, hash) = (a, a, extraX, extraY, seed ^ a)
-        mix(&b, &x, &hash)
-        mix(&y, &a, &hash)
-        return hash
-    }
-
     @inline(__always)
     public static func hash(_ a: UInt32, _ b: UInt32) -> UInt32 {
         var (a, b, x, y, hash) = (a, b, extraX, extraY, seed ^ a ^ b)
@@ -55,20 +48,6 @@ public enum CrushHash {
         mix(&y, &b, &hash)
         mix(&c, &x, &hash)
         mix(&y, &d, &hash)
-        return hash
-    }
-
-    public static func hash(_ a: UInt32, _ b: UInt32, _ c: UInt32, _ d: UInt32, _ e: UInt32) -> UInt32 {
-        var (a, b, c, d, e, x, y) = (a, b, c, d, e, extraX, extraY)
-        var hash = seed ^ a ^ b ^ c ^ d ^ e
-        mix(&a, &b, &hash)
-        mix(&c, &d, &hash)
-        mix(&e, &x, &hash)
-        mix(&y, &a, &hash)
-        mix(&b, &x, &hash)
-        mix(&y, &c, &hash)
-        mix(&d, &x, &hash)
-        mix(&y, &e, &hash)
         return hash
     }
 }

@@ -4,7 +4,7 @@ import CephEncoding
 extension CrushMap {
     /// The map as text, as a release's `crushtool -d` prints it; ``init(text:)`` reads it back.
     /// - Throws: ``CrushEditError`` if the buckets form a cycle or a rule starts from an item without a name.
-    public func decompiled(at level: CephRelease = .pacific) throws -> String {
+    public func decompiled(at level: CephRelease) throws -> String {
         var text = CrushTextWriter(map: self, level: level)
         try text.write()
         return text.output

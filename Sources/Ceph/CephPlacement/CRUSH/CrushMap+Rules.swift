@@ -91,15 +91,8 @@ extension CrushMap {
         return true
     }
 
-    /// Removes a device's class.
+    /// Removes a device's class. The caller must rebuild the shadow trees afterwards.
     /// - Returns: whether the device had a class.
-    public mutating func removeDeviceClass(of device: Int32) throws -> Bool {
-        guard try unassignClass(of: device) else { return false }
-        try rebuildShadowTrees()
-        return true
-    }
-
-    /// Like ``removeDeviceClass(of:)``, for a caller that rebuilds the shadow trees once after many devices.
     package mutating func unassignClass(of device: Int32) throws -> Bool {
         guard itemNames.contains(device) else {
             throw CrushEditError(.notFound, "osd.\(device) does not have a name")

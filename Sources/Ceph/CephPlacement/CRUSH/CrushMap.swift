@@ -83,11 +83,6 @@ extension CrushMap {
     /// The name of a device's or shadow bucket's class.
     public func className(of item: Int32) -> String? { itemClasses[item].flatMap { classNames[$0] } }
 
-    /// The arguments for a pool, or the default arguments if it has none.
-    public func chooseArgs(forPool pool: Int64) -> CrushChooseArgs? {
-        chooseArgs[pool] ?? chooseArgs[CrushChooseArgs.defaultIndex]
-    }
-
     /// Whether a name matches `[A-Za-z0-9_.-]+`.
     public static func isValidName(_ name: String) -> Bool {
         !name.isEmpty

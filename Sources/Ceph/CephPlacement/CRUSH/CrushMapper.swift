@@ -88,9 +88,6 @@ public final class CrushMapper: @unchecked Sendable {
         arguments[pool] ?? arguments[CrushChooseArgs.defaultIndex]
     }
 
-    /// The weight sets with exactly this key.
-    public func arguments(exactly index: Int64) -> CrushMapperArguments? { arguments[index] }
-
     /// Returns the items that a rule selects for an input.
     /// - Parameters:
     ///   - resultMax: the maximum number of items.

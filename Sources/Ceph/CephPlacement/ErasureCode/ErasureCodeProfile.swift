@@ -117,7 +117,7 @@ extension ErasureCode {
     /// - Parameter directory: Ceph's plug-in directory, which is used only in error messages.
     public init(
         profile: CephMap<String, String>, directory: String = "/usr/lib/x86_64-linux-gnu/ceph/erasure-code",
-        level: CephRelease = .unknown
+        level: CephRelease
     ) throws(ErasureCodeError) {
         let plugin = profile["plugin"] ?? ""
         var fields = ProfileFields(profile, level: level)

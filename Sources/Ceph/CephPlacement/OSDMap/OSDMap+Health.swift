@@ -114,7 +114,7 @@ extension OSDMap {
     ]
 
     private func addFlagChecks(to checks: inout HealthCheckMap) {
-        let names = flags.intersection(Self.worrying).names
+        let names = flags.intersection(Self.worrying).names(at: .pacific)
         if !names.isEmpty {
             // Ceph uses the text's length as the count, so that a mute ends when flags are added.
             checks.add(

@@ -4,7 +4,7 @@ import CephEncoding
 extension OSDMap {
     /// The map as text, as `OSDMap::print` writes it in the given release (`osdmaptool --print`). The
     /// monitor's reply to `ceph osd dump` is the same without the empty lines.
-    public func printed(at level: CephRelease = .pacific) -> String {
+    public func printed(at level: CephRelease) -> String {
         var lines = ["epoch \(epoch)", "fsid \(fsid)", "created \(created)", "modified \(modified)"]
         lines.append("flags \(flags.names(at: level))")
         lines.append("crush_version \(crushVersion)")
@@ -36,7 +36,7 @@ extension OSDMap {
     }
 
     /// One line per pool, plus lines for its snapshots and its snapshot removal queue.
-    public func printedPools(at level: CephRelease = .pacific) -> [String] {
+    public func printedPools(at level: CephRelease) -> [String] {
         let mapper = level >= .reef ? PGMapper(self) : nil
         var lines: [String] = []
         for (number, pool) in pools {

@@ -29,7 +29,7 @@ extension OSDMap {
         if remappedPGCount > 0 { text += "; \(remappedPGCount) remapped pgs" }
         text += "\n"
         let shown = flags.subtracting(.semiHidden)
-        if !shown.isEmpty { text += "\(prefix)flags \(shown.names)\n" }
+        if !shown.isEmpty { text += "\(prefix)flags \(shown.names(at: .pacific))\n" }
         return text
     }
 

@@ -5,9 +5,6 @@ public struct OSDMapFlags: OptionSet, Hashable, Sendable {
     public let rawValue: UInt32
     public init(rawValue: UInt32) { self.rawValue = rawValue }
 
-    /// No longer set.
-    public static let nearFull = OSDMapFlags(rawValue: 1 << 0)
-    public static let full = OSDMapFlags(rawValue: 1 << 1)
     public static let pauseRead = OSDMapFlags(rawValue: 1 << 2)
     public static let pauseWrite = OSDMapFlags(rawValue: 1 << 3)
     public static let pauseRecovery = OSDMapFlags(rawValue: 1 << 4)
@@ -50,9 +47,6 @@ public struct OSDMapFlags: OptionSet, Hashable, Sendable {
         (.recoveryDeletes, "recovery_deletes"), (.purgedSnapDirs, "purged_snapdirs"),
         (.pgLogHardLimit, "pglog_hardlimit"),
     ]
-
-    /// The flag names, such as `noup,sortbitwise`.
-    public var names: String { names(at: .pacific) }
 
     /// The flag names as the given release prints them.
     public func names(at level: CephRelease) -> String {

@@ -29,16 +29,6 @@ extension OSDMap.Incremental {
         return true
     }
 
-    /// Cancels pending state changes (`pending_osd_state_clear`).
-    /// - Returns: whether any was pending.
-    @discardableResult
-    public mutating func clearPendingState(_ osd: Int32, _ bits: OSDState) -> Bool {
-        guard let pending = newState[osd] else { return false }
-        guard !pending.isDisjoint(with: bits) else { return false }
-        newState[osd] = pending.subtracting(bits)
-        return true
-    }
-
     /// The net number of OSDs that this incremental marks down.
     public func netMarkedDown(in map: OSDMap) -> Int {
         newState.count { $0.value.contains(.up) && map.isUp($0.key) } - newUpClient.count
@@ -49,12 +39,6 @@ extension OSDMap.Incremental {
         newWeight.count { osd, weight in weight == OSDWeight.out && !map.isOut(osd) }
             - newWeight.count { osd, weight in weight != OSDWeight.out && map.isOut(osd) }
     }
-
-    /// The OSD to which this incremental assigns the UUID.
-    public func osd(withUUID uuid: CephUUID) -> Int32? { newUUID.first { $0.value == uuid }?.key }
-
-    /// Whether a profile is pending, so that commands that need it must wait.
-    public func addsProfile(_ name: String) -> Bool { newErasureCodeProfiles.contains(name) }
 
     /// Sets an erasure code profile, and cancels any pending removal of it.
     public mutating func setProfile(_ name: String, _ profile: CephMap<String, String>) {
@@ -84,13 +68,6 @@ extension OSDMap.Incremental {
 }
 
 extension OSDMap {
-    /// The map that results from applying the incremental.
-    public func applying(_ incremental: Incremental) throws(OSDMapApplyError) -> OSDMap {
-        var next = self
-        try next.apply(incremental)
-        return next
-    }
-
     /// The OSD with a UUID.
     public func osd(withUUID uuid: CephUUID) -> Int32? {
         osdNumbers.first { exists($0) && osdUUIDs.element($0, default: .zero) == uuid }

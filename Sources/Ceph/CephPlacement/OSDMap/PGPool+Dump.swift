@@ -97,9 +97,7 @@ extension PGPool {
     }
 }
 
-extension PGPool: CustomStringConvertible {
-    public var description: String { text(at: .pacific) }
-
+extension PGPool {
     /// The pool as a release's `ceph osd dump` prints it after its name.
     public func text(at level: CephRelease) -> String {
         var text = typeName

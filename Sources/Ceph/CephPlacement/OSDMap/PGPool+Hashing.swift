@@ -36,12 +36,4 @@ extension PGPool {
     public func actualPG(_ raw: PGID) -> PGID {
         PGID(pool: raw.pool, seed: Self.stableMod(raw.seed, pgNum, pgNumMask))
     }
-
-    /// CRUSH's input for a PG (`raw_pg_to_pps`). Without the `hashpspool` flag, PG 1.1 maps to the same OSDs
-    /// as PG 2.0.
-    public func placementSeed(_ raw: PGID) -> UInt32 {
-        let seed = Self.stableMod(raw.seed, pgpNum, pgpNumMask)
-        let pool = UInt32(truncatingIfNeeded: raw.pool)
-        return flags.contains(.hashPSPool) ? CrushHash.hash(seed, pool) : seed &+ pool
-    }
 }

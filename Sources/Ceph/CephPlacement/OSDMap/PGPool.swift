@@ -156,7 +156,6 @@ extension PGPool {
         public static let noDelete = Flags(rawValue: 1 << 4)
         public static let noPGChange = Flags(rawValue: 1 << 5)
         public static let noSizeChange = Flags(rawValue: 1 << 6)
-        public static let writeFadviseDontNeed = Flags(rawValue: 1 << 7)
         public static let noScrub = Flags(rawValue: 1 << 8)
         public static let noDeepScrub = Flags(rawValue: 1 << 9)
         public static let fullQuota = Flags(rawValue: 1 << 10)
@@ -180,9 +179,6 @@ extension PGPool {
             ].map { ($0, .unknown) } + [
                 ("eio", .quincy), ("bulk", .unknown), ("crimson", .reef), ("ec_optimizations", .tentacle),
             ]
-
-        /// The flag names, such as `hashpspool,creating`.
-        public var names: String { names(at: .pacific) }
 
         /// The flag names as the given release prints them.
         public func names(at level: CephRelease) -> String {

@@ -10,9 +10,6 @@ public struct ShardSet: Hashable, Sendable {
 
     public init(_ shards: some Sequence<Int>) { for shard in shards { insert(shard) } }
 
-    public var isEmpty: Bool { low == 0 && high == 0 }
-    public var count: Int { low.nonzeroBitCount + high.nonzeroBitCount }
-
     public func contains(_ shard: Int) -> Bool {
         switch shard {
         case 0..<64: low >> UInt64(shard) & 1 != 0

@@ -9,7 +9,6 @@ public struct ObjectStatCollection: Hashable, Sendable {
 
     public init(sum: ObjectStatSum = ObjectStatSum()) { self.sum = sum }
 
-    public var isZero: Bool { sum.isZero }
     public mutating func add(_ other: ObjectStatCollection) { sum.add(other.sum) }
     public mutating func subtract(_ other: ObjectStatCollection) { sum.subtract(other.sum) }
     public mutating func floor(at least: Int64) { sum.floor(at: least) }

@@ -57,25 +57,4 @@ extension PGMap {
         purged.removeAll { unknown.contains($0.key) }
         return purged
     }
-
-    /// Dumps the `pgmap` section of the manager's status into the current section: each pool's PG states,
-    /// then the digest's summary.
-    public func dumpSummary(to formatter: inout CephFormatter) {
-        formatter.array("pgs_by_pool_state") { pools in
-            for (pool, states) in numPGByPoolState.hashOrder {
-                pools.object("per_pool_pgs_by_state") { section in
-                    section.int("pool_id", pool)
-                    section.array("pg_state_counts") { list in
-                        for (state, count) in states.hashOrder {
-                            list.object("pg_state_count") {
-                                $0.stream("state_name", PGState(rawValue: state))
-                                $0.int("count", count)
-                            }
-                        }
-                    }
-                }
-            }
-        }
-        digest.dumpSummary(to: &formatter)
-    }
 }

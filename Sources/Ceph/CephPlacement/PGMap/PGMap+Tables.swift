@@ -95,20 +95,6 @@ extension PGMap {
         table.row(["sum"] + digest.osdSum.statfs.spaceCells)
         return table.description
     }
-
-    /// `ceph osd perf`: latencies of object stores, in milliseconds.
-    public var osdPerfTable: String {
-        var table = TextTable()
-        for heading in ["osd", "commit_latency(ms)", "apply_latency(ms)"] {
-            table.column(heading, .left, .right)
-        }
-        for (osd, stat) in osdStats.hashOrder {
-            table.row([
-                "\(osd)", "\(stat.perf.commitLatency / 1_000_000)", "\(stat.perf.applyLatency / 1_000_000)",
-            ])
-        }
-        return table.description
-    }
 }
 
 extension TextTable {

@@ -36,14 +36,6 @@ public struct PGMap: Equatable, Sendable {
     var poolDeltas: [Int64: [Pair<PoolStat, UTime>]] = [:]
 
     public init() {}
-
-    /// The newest osdmap epoch in which all PGs were clean and that all OSDs have seen; 0 if there is none.
-    /// Jewel trims older maps.
-    public var minLastEpochClean: UInt32 {
-        guard !pgStats.isEmpty else { return 0 }
-        let clean = pgStats.elements.lazy.map(\.value.effectiveLastEpochClean).min() ?? 0
-        return min(clean, osdEpochs.elements.lazy.map(\.value).min() ?? clean)
-    }
 }
 
 extension PGMap: CephRecord {

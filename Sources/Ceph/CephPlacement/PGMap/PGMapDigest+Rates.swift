@@ -53,12 +53,6 @@ extension PGMapDigest {
     }
 
     var rates: Rates { Rates(pgSumDelta, over: deltaSpan) }
-
-    /// A pool's rates; nil until enough reports have arrived.
-    func rates(pool: Int64) -> Rates? {
-        guard let delta = poolDelta[pool], let span = poolDeltaSpan[pool] else { return nil }
-        return Rates(delta.first, over: span)
-    }
 }
 
 // MARK: Recovery

@@ -113,21 +113,4 @@ extension PGMapDigest {
         for share in Self.shares(of: pgSum.stats.sum) { share.dump(to: &formatter) }
         rates.dumpRecovery(to: &formatter)
     }
-
-    /// One pool's entry in `ceph osd pool stats`.
-    public func activity(of pool: PoolFacts) -> String {
-        var lines: [String] = []
-        if let sum = poolSum[Int32(truncatingIfNeeded: pool.id)] {
-            lines += Self.shares(of: sum.stats.sum).map(\.text)
-        }
-        if let rates = rates(pool: pool.id) {
-            let kinds = [
-                ("recovery io", rates.recoveryText), ("client io", rates.clientText),
-                ("cache tier io", pool.isTier ? rates.cacheText : ""),
-            ]
-            lines += kinds.filter { !$0.1.isEmpty }.map { "\($0.0) \($0.1)" }
-        }
-        if lines.isEmpty { lines = ["nothing is going on"] }
-        return "pool \(pool.name) id \(pool.id)\n" + lines.map { "  \($0)\n" }.joined() + "\n"
-    }
 }

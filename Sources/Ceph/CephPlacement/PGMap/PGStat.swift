@@ -65,9 +65,6 @@ public struct PGStat: Equatable, Sendable {
 
     public init() {}
 
-    /// The epoch until which the PG was certainly clean.
-    public var effectiveLastEpochClean: UInt32 { state.contains(.clean) ? reportedEpoch : lastEpochClean }
-
     /// Whether the OSD is the PG's acting primary or, without `asPrimary`, in its acting set.
     public func isActing(_ osd: Int32, asPrimary: Bool) -> Bool {
         asPrimary ? osd == actingPrimary : acting.contains(osd)

@@ -15,8 +15,6 @@ public struct PoolStat: Hashable, Sendable {
 
     public init() {}
 
-    public var isZero: Bool { self == PoolStat() }
-
     public mutating func add(_ store: StoreStatFS) {
         storeStats.add(store)
         numStoreStats &+= 1

@@ -19,8 +19,6 @@ public struct StoreStatFS: Hashable, Sendable {
 
     public init() {}
 
-    public var isZero: Bool { self == StoreStatFS() }
-
     public var used: UInt64 { total &- available &- internallyReserved }
     /// The used bytes, including the store's internal reserve.
     public var usedRaw: UInt64 { total &- available }

@@ -71,11 +71,6 @@ public struct UnorderedMap<Key: CephHashed, Value> {
         }
     }
 
-    public mutating func removeAll() {
-        elements.removeAll()
-        places.removeAll()
-    }
-
     /// Removes the elements that match `test`, in one pass.
     public mutating func removeAll(where test: (Element) throws -> Bool) rethrows {
         let before = elements.count

@@ -104,9 +104,6 @@ extension CommandRegistry {
         arguments["target"] = nil
         return arguments
     }
-
-    /// The usage and description of each command that begins with these words.
-    package func help(on words: [String]) -> String { matcher.help(on: words) }
 }
 
 extension Command<Monitor> {

@@ -10,9 +10,6 @@ extension Monitor {
     /// All sessions, oldest first.
     package var sessionsInOrder: [Session] { sessionTable.inOrder }
 
-    /// Whether this monitor has been out of the quorum for so long that clients are better served elsewhere.
-    package var isOutForTooLong: Bool { sessionTable.isOutForTooLong }
-
     /// The addresses that this monitor had before it moved, and the clients that still use them.
     package var formerAddresses: FormerAddresses {
         get { formerAddressKeeper.formerAddresses }

@@ -93,7 +93,7 @@ extension AdminCommands {
                 item.string("con_type", session.name.type.name)
                 item.int("con_features", session.features.rawValue)
                 item.string("con_features_hex", String(session.features.rawValue, radix: 16))
-                item.string("con_features_release", session.features.namedRelease().name)
+                item.string("con_features_release", session.features.namedRelease(at: .pacific).name)
                 item.bool("open", true)
                 item.object("caps") { $0.string("text", session.caps.text) }
                 item.bool("authenticated", session.isAuthenticated)

@@ -10,7 +10,6 @@ import NIOCore
 /// The values are stored under the prefix `mon_config_key`. Each version of `kv` records the changes that it
 /// made.
 package final class KeyValueService: ServiceState, PaxosService {
-
     /// The changes of the next version; nil erases a key.
     package private(set) var pending = KeyValueVersion()
     /// The options of the `[mon]` section with which an empty configuration database starts.
@@ -108,15 +107,6 @@ package final class KeyValueService: ServiceState, PaxosService {
 
     /// Erases a key in the pending version.
     package func erase(_ key: String) { pending.changes[key] = .some(nil) }
-
-    /// Erases the keys of a device or daemon that is destroyed (`do_osd_destroy`, `do_mds…`): all that begin
-    /// with one of `prefixes`.
-    package func erase(keysWith prefixes: [String]) throws {
-        for key in try store.keys(of: StorePrefix.configKeys)
-        where prefixes.contains(where: key.hasBytePrefix) {
-            erase(key)
-        }
-    }
 
     // MARK: Subscribers
 

@@ -72,7 +72,7 @@ extension CephFeatures {
     /// The release that clients with these features are reported as, by monitors of release `level`
     /// (`ceph_release_from_features`). 16.2 reports nothing newer than luminous, and 20 nothing newer than
     /// squid.
-    package func namedRelease(at level: CephRelease = .pacific) -> CephRelease {
+    package func namedRelease(at level: CephRelease) -> CephRelease {
         let known = (CephRelease.argonaut.rawValue...CephRelease.newest.rawValue).map(CephRelease.init)
         let able = known.prefix { contains($0.clientFeatures(at: level)) }
         guard let last = able.last?.clientFeatures(at: level) else { return .unknown }

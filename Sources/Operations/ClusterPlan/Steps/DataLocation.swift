@@ -58,7 +58,9 @@ struct DataLocation {
         let isReplaced = map.osdNumbers.contains { map.isIn($0) && !planned.isIn($0) }
         let flags = planned.flags.intersection(
             isMisplaced ? .pausingBackfill : isReplaced ? [.noRecover, .noBackfill] : .noRecover)
-        if !flags.isEmpty, movement.pgs > 0 || !areAllPGsClean { return "\(flags.names) is set" }
+        if !flags.isEmpty, movement.pgs > 0 || !areAllPGsClean {
+            return "\(flags.names(at: .pacific)) is set"
+        }
         (map, usage) = (end, ClusterUsage(of: end, statistics: nil, digest: PGMapDigest()))
         (isInitial, areAllPGsClean, areAllPGsActive) = (false, true, true)
         return nil

@@ -38,7 +38,7 @@ struct Rebuild: ParsableCommand, StoreWritingCommand {
         try StoreAge.refuseOld(store.directory.database, unless: yes, isAlone: true)
         let database = try store.openForWriting()
         try undo.record(in: store.directory) { log in
-            Terminal.note("\(rebuild.monMap.description)")
+            Terminal.note(rebuild.monMap.text(at: .pacific))
             try rebuild.apply(to: database) { try log.apply($0, to: database) }
         }
     }

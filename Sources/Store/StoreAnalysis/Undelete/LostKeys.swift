@@ -25,7 +25,7 @@ enum LostKeys {
     }
 
     /// - Parameter release: the release of the monitors that will import the keyring.
-    static func script(_ keyring: KeyRing, name: String, release: CephRelease = .pacific) -> RestoreScript {
+    static func script(_ keyring: KeyRing, name: String, release: CephRelease) -> RestoreScript {
         var script = RestoreScript()
         var plain = keyring
         for (entity, _) in keyring.keys { plain.keys[entity]?.pendingKey = CryptoKey() }

@@ -40,7 +40,7 @@ enum LostOSDs {
         let name = AuthEntityName(.osd, "\(osd)")
         let (keys, release) = (try secrets.keys, try secrets.reader.minMonRelease())
         if let auth = keys[name] {
-            script.append(LostKeys.script(KeyRing([name: auth]), name: "\(name)"))
+            script.append(LostKeys.script(KeyRing([name: auth]), name: "\(name)", release: .pacific))
         } else {
             script.remark(
                 "Its key is not in the old state: add the keyring of the OSD's data directory with ceph auth add osd.N -i KEYRING mon 'allow profile osd' mgr 'allow profile osd' osd 'allow *'."

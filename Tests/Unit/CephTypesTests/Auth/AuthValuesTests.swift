@@ -144,7 +144,7 @@ struct RotatingSecretsTests {
             secrets.add(key(until: end))
         }
         #expect(secrets.secrets.keys == [2, 3, 4])
-        #expect(secrets.previous == key(until: 20))
+        #expect(secrets.secrets[2] == key(until: 20))
         #expect(secrets.current == key(until: 30))
         #expect(secrets.next == key(until: 40))
         #expect(!secrets.needsNewSecrets(now: UTime(seconds: 29)))

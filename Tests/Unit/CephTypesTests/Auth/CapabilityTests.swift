@@ -32,7 +32,7 @@ struct CapabilityTests {
             let text = Self.unescaped(row[1])
             let expected = Self.unescaped(row[3])
             do throws(CapSyntaxError) {
-                try CapsValidation.validate(service: row[0], text: text)
+                try CapsValidation.validate(service: row[0], text: text, release: .pacific)
                 #expect(row[2] == "ok", "\(row[0]) '\(text)' was taken; Ceph: \(expected)")
                 if row[0] == "mon" { #expect(try MonCap(text).description == expected) }
             } catch {
@@ -113,14 +113,14 @@ struct CapabilityTests {
 
     @Test("A command's list of capabilities must have a text for each service")
     func lists() throws {
-        try CapsValidation.validate(["mon", "allow r", "osd", "allow rw pool=rbd"])
+        try CapsValidation.validate(["mon", "allow r", "osd", "allow rw pool=rbd"], release: .pacific)
         #expect(throws: CapSyntaxError("cap 'osd' has no value")) {
-            try CapsValidation.validate(["mon", "allow r", "osd"])
+            try CapsValidation.validate(["mon", "allow r", "osd"], release: .pacific)
         }
         #expect(throws: CapSyntaxError("unknown cap type 'foo'")) {
-            try CapsValidation.validate(["foo", "x"])
+            try CapsValidation.validate(["foo", "x"], release: .pacific)
         }
-        try CapsValidation.validate(["foo", "x"], allServices: false)
+        try CapsValidation.validate(["foo", "x"], release: .pacific, allServices: false)
     }
 
     @Test(
@@ -153,7 +153,7 @@ struct CapabilityTests {
                 text += pieces[Int(seed >> 33) % pieces.count]
             }
             for service in ["mon", "osd", "mds", "mgr"] {
-                try? CapsValidation.validate(service: service, text: text)
+                try? CapsValidation.validate(service: service, text: text, release: .pacific)
             }
         }
     }

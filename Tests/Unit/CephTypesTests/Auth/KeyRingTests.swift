@@ -116,7 +116,6 @@ struct AuthEntityNameTests {
         #expect(AuthEntityName("mon.") == AuthEntityName(.mon, ""))
         #expect(AuthEntityName("mon") == nil)
         #expect(AuthEntityName("host.a") == nil)
-        #expect(AuthEntityName(EntityName(.osd, 3)).description == "osd.3")
         #expect(AuthEntityName().description == "")
     }
 }

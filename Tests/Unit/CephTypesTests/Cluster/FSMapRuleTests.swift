@@ -117,9 +117,11 @@ import Testing
             type: 1, severity: .warning, message: "Behind on trimming (300/128)",
             metadata: ["max_segments": "128", "num_segments": "300"])
         let unknown = MDSHealth.Metric(type: 99, severity: .error, message: "?")
-        let checks = all.healthChecks(withHealth: [
-            1: MDSHealth(metrics: [trim]), 2: MDSHealth(metrics: [trim, unknown]),
-        ]).checks
+        let checks = all.healthChecks(
+            withHealth: [
+                1: MDSHealth(metrics: [trim]), 2: MDSHealth(metrics: [trim, unknown]),
+            ], at: .newest
+        ).checks
         #expect(checks["MDS_TRIM"]?.summary == "2 MDSs behind on trimming")
         #expect(
             checks["MDS_TRIM"]?.detail.first

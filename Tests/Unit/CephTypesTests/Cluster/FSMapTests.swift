@@ -15,7 +15,7 @@ import Testing
     func prints(_ value: String, _ answer: String) throws {
         let map: FSMap = try ClusterFixtures.record(value)
         #expect(
-            CephFormatter.streamed(Array(map.description.utf8))
+            CephFormatter.streamed(Array(map.text(at: .pacific).utf8))
                 == (try ClusterFixtures.bytes(answer)).byteArray)
     }
 
@@ -23,7 +23,7 @@ import Testing
     func printsFilesystem() throws {
         let map: FSMap = try ClusterFixtures.record("pacific-rich/mdsmap/6")
         #expect(
-            map.filesystem(named: "fs1")?.description == trimmed(
+            map.filesystem(named: "fs1")?.text(at: .pacific) == trimmed(
                 try ClusterFixtures.text("answers/fs-get-fs1.txt")) + "\n")
     }
 
@@ -63,7 +63,7 @@ import Testing
     @Test("Any character is printed as it is")
     func printsAnyCharacter() throws {
         let map: FSMap = try ClusterFixtures.record("live/fsmap.22")
-        let text = try #require(map.filesystem(named: "alpha")).description
+        let text = try #require(map.filesystem(named: "alpha")).text(at: .pacific)
         #expect(
             CephFormatter.streamed(text.cephBytes)
                 == (try ClusterFixtures.bytes("live/fs-get.plain")).byteArray)

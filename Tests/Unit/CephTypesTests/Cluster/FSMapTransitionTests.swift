@@ -192,7 +192,7 @@ import Testing
 
     @Test func `Every version's health is what its monitor stored`() {
         for (epoch, version) in life.versions.sorted(by: { $0.key < $1.key }) {
-            #expect(version.map.healthChecks() == version.health, "version \(epoch)")
+            #expect(version.map.healthChecks(at: .newest) == version.health, "version \(epoch)")
         }
     }
 

@@ -51,7 +51,9 @@ import Testing
             _ = record.encoded(features: [])
             _ = CephFormatter.format(record, as: .json)
             if let printed = record as? any CustomStringConvertible { _ = printed.description }
-            if let map = record as? FSMap { _ = map.summary + map.daemonSummary }
+            if let map = record as? FSMap { _ = map.text(at: .pacific) + map.summary + map.daemonSummary }
+            if let map = record as? MDSMap { _ = map.text(at: .pacific) }
+            if let map = record as? MonMap { _ = map.text(at: .pacific) }
         }
     }
 }

@@ -17,14 +17,14 @@ import Testing
         ])
     func prints(_ value: String, _ answer: String) throws {
         let map: MonMap = try ClusterFixtures.record(value)
-        #expect(map.description == (try ClusterFixtures.text(answer)))
+        #expect(map.text(at: .pacific) == (try ClusterFixtures.text(answer)))
     }
 
     /// The expected text is from monmaptool 16.2, so it includes the election strategy.
     @Test("A map of 14.2 prints as 16.2 prints it")
     func printsNautilus() throws {
         let map: MonMap = try ClusterFixtures.record("nautilus/monmap")
-        #expect(map.description == (try ClusterFixtures.text("answers/nautilus-monmap.txt")))
+        #expect(map.text(at: .pacific) == (try ClusterFixtures.text("answers/nautilus-monmap.txt")))
     }
 
     @Test("The dump is the body of ceph mon dump, in every format", arguments: CephFormatter.Style.allCases)
@@ -106,7 +106,7 @@ import Testing
         for one in [info("z", port: 1), info("b", port: 3), info("a", port: 2)] { old.add(one) }
         #expect(old.ranks == ["z", "a", "b"])
         var new = MonMap()
-        new.persistentFeatures = .persistent
+        new.persistentFeatures = .supported
         for one in [info("z", port: 1), info("b", port: 3), info("a", port: 2)] { new.add(one) }
         #expect(new.ranks == ["z", "b", "a"])
         let taken = new.add(info("a", port: 9))
@@ -124,7 +124,7 @@ import Testing
         #expect(pair.listed(withValues: true) == "[kraken(1),luminous(2)]")
         #expect(MonFeatures().listed() == "[none]" && MonFeatures().impliedRelease == .unknown)
         #expect(MonFeatures(rawValue: 1 << 40).names == ["unknown"])
-        #expect(MonFeatures.persistent.impliedRelease == .pacific)
+        #expect(MonFeatures.supported.impliedRelease == .pacific)
     }
 
     @Test("A store's feature set is what 16.2 supports")

@@ -71,7 +71,7 @@ import Testing
         .enabled(if: Corpus.isPresent, "CEPH_OBJECT_CORPUS is not set"),
         arguments: ["MDSMap::mds_info_t", "Filesystem", "FSMap", "MgrMap", "health_check_map_t"])
     func corpus(_ name: String) throws {
-        let type = try #require(RecordCatalog.type(named: name))
+        let type = try #require(RecordCatalog.all.first { $0.cephTypeName == name })
         let objects = try Corpus.objects(of: name, version: "15.0.0-539-g191ab33faf")
         #expect(!objects.isEmpty)
         for object in objects {

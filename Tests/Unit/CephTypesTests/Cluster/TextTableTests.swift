@@ -76,8 +76,6 @@ import Testing
         table.row(["x", "10", "too many"])
         table.row(["long cell"])
         #expect(table.description == "  middle  |  n\n     x    | 10\n long cell|   \n")
-        table.removeAllRows()
-        #expect(table.description == " middle| n\n")
         #expect(TextTable().description == "\n")
     }
 }

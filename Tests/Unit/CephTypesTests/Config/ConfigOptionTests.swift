@@ -128,7 +128,8 @@ struct ConfigOptionTests {
         #expect(values.count > 4000)
         for value in values {
             let option = try #require(ConfigOptionTable.option(named: value.option))
-            switch option.validate(value.text) {
+            let result = Result { () throws(ConfigValueError) in try option.parse(value.text).description }
+            switch result {
             case .success(let text):
                 #expect(value.code == 0 && value.answer == text, "\(value) became \(text)")
             case .failure(let error):

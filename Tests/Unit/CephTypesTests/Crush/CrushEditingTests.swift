@@ -146,7 +146,8 @@ struct CrushEditingTests {
         // crushtool recomputes the highest device id only when it reads a map, so round-trip this map too.
         let found = try CrushMap.decode(from: map.encoded())
         #expect(found == expected, "\(differences(between: expected, and: found))")
-        #expect(firstDifference(try expected.decompiled(), try found.decompiled()) == nil)
+        #expect(
+            firstDifference(try expected.decompiled(at: .pacific), try found.decompiled(at: .pacific)) == nil)
     }
 
     @Test("Impossible edits are rejected with the reason")
@@ -178,7 +179,8 @@ struct CrushEditingTests {
         #expect(Array(map.devices(below: shadow)) == [4])
         try map.renameClass("nvme", to: "fastest")
         #expect(map.item(named: "root~fastest") == shadow)
-        #expect(try map.removeDeviceClass(of: 4))
+        #expect(try map.unassignClass(of: 4))
+        try map.rebuildShadowTrees()
         #expect(map.item(named: "root~fastest") == nil && map.deviceClass(named: "fastest") == nil)
     }
 }

@@ -14,7 +14,7 @@ import Testing
         // Skip maps with very many devices, which are only slow.
         if map.maxDevices < 1000 {
             _ = CephFormatter.format(map, as: .json)
-            _ = try? map.decompiled()
+            _ = try? map.decompiled(at: .pacific)
         }
         _ = (map.requiredFeatures, map.minimumRequiredVersion, map.roots)
         for item in [-1, -3, 1] as [Int32] {
@@ -91,7 +91,7 @@ import Testing
         map.finalize()
         let time = try cpuTime {
             try use(map)
-            #expect(throws: CrushEditError.self) { try map.decompiled() }
+            #expect(throws: CrushEditError.self) { try map.decompiled(at: .pacific) }
         }
         #expect(time < .seconds(60))
     }

@@ -36,7 +36,7 @@ struct CrushMapTests {
         #expect(quorum == (try CrushFixtures.map("pacific-quorum")))
         let text = try CrushFixtures.text("pacific-rich.txt")
         let again = try CrushMap(text: text)
-        #expect(firstDifference(text, try again.decompiled()) == nil)
+        #expect(firstDifference(text, try again.decompiled(at: .pacific)) == nil)
         let original = try CrushFixtures.map("pacific-rich")
         #expect(again.itemNames == original.itemNames)
         #expect(again.shadowBuckets == original.shadowBuckets)
@@ -101,7 +101,7 @@ struct CrushMapTests {
     @Test("Every bucket algorithm maps as crushtool does", arguments: CrushBucket.Algorithm.allCases)
     func mapsBuilt(_ algorithm: CrushBucket.Algorithm) throws {
         let map = try CrushFixtures.map("built-\(algorithm.name)")
-        #expect(try CrushMap(text: map.decompiled()) == map)
+        #expect(try CrushMap(text: map.decompiled(at: .pacific)) == map)
         let found = map.testMappings(inputs: 0..<128, replicas: 4, reweights: [3: 0x8000, 7: 0])
         let expected = try CrushFixtures.text("built-\(algorithm.name).mappings")
         #expect(firstDifference(expected, found) == nil)

@@ -102,7 +102,8 @@ struct CrushToolTests {
         let bytes = try tool.read("map.bin")
         #expect(ours?.encoded() == bytes)
         let map = try CrushMap.decode(from: bytes)
-        #expect(firstDifference(try tool.run(["-d", "map.bin"]).output, try map.decompiled()) == nil)
+        #expect(
+            firstDifference(try tool.run(["-d", "map.bin"]).output, try map.decompiled(at: .pacific)) == nil)
     }
 
     /// The fixtures whose release's crushtool is available.

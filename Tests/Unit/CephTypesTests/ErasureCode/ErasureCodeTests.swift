@@ -66,11 +66,11 @@ import Testing
     func `Profiles are completed as the plug-ins do`(
         _ given: String, _ completed: String, _ chunks: Int, _ stripeWidth: Int
     ) throws {
-        let code = try ErasureCode(profile: profile(given))
+        let code = try ErasureCode(profile: profile(given), level: .pacific)
         #expect(code.profile.inBraces == completed)
         #expect(code.chunks == chunks)
         #expect(code.dataChunks * code.chunkSize(stripeWidth: 4096 * code.dataChunks) == stripeWidth)
-        #expect(try ErasureCode(profile: code.profile).profile == code.profile)
+        #expect(try ErasureCode(profile: code.profile, level: .pacific).profile == code.profile)
     }
 
     @Test(arguments: [
@@ -123,7 +123,9 @@ import Testing
     func `Invalid profiles are rejected with Ceph's messages`(
         _ given: String, _ errno: Int32, _ words: String
     ) throws {
-        let error = #expect(throws: ErasureCodeError.self) { try ErasureCode(profile: profile(given)) }
+        let error = #expect(throws: ErasureCodeError.self) {
+            try ErasureCode(profile: profile(given), level: .pacific)
+        }
         #expect(error?.errno == errno)
         #expect(error?.description == words)
     }
@@ -134,7 +136,8 @@ import Testing
             "jerasure technique=reed_sol_van", "jerasure technique=liberation", "isa", "clay", "lrc l=3",
         ] {
             #expect(throws: ErasureCodeError.self) {
-                try ErasureCode(profile: profile("plugin=\(plugin) w=-8 d=-1 packetsize=-4 \(numbers)"))
+                try ErasureCode(
+                    profile: profile("plugin=\(plugin) w=-8 d=-1 packetsize=-4 \(numbers)"), level: .pacific)
             }
         }
     }
@@ -178,7 +181,9 @@ import Testing
     ) throws {
         var given: CephMap<String, String> = ["plugin": "lrc", "layers": layers]
         if !mapping.isEmpty { given["mapping"] = mapping }
-        let error = #expect(throws: ErasureCodeError.self) { try ErasureCode(profile: given) }
+        let error = #expect(throws: ErasureCodeError.self) {
+            try ErasureCode(profile: given, level: .pacific)
+        }
         #expect(error?.errno == errno && error?.description == words)
     }
 

@@ -131,12 +131,10 @@ struct LogTests {
     func names() {
         #expect(ClogType(level: "WARNING") == .warn)
         #expect(ClogType(level: "crit") == nil)
-        #expect(ClogType(option: "security") == .security)
         #expect(
             [ClogType.debug, .info, .security, .warn, .error].map(\.description).joined()
                 == "[DBG][INF][SEC][WRN][ERR]")
         #expect(ClogType(rawValue: 65535).description == "[???]")
-        #expect(ClogType.syslogPriority(named: "crit") == ClogType.security.syslogPriority)
     }
 
     @Test("Hostile bytes never trap")

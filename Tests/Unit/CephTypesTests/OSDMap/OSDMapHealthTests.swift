@@ -62,7 +62,8 @@ import Testing
         incremental.updateFullFlags(next: map)
         #expect(incremental.newPools.count == map.pools.count)
         #expect(incremental.newPools[2]?.flags.contains(.nearFull) == true)
-        var next = try map.applying(incremental)
+        var next = map
+        try next.apply(incremental)
         #expect(next.healthChecks().checks["POOL_NEARFULL"]?.summary == "6 pool(s) nearfull")
         next.osdStates[1].remove(.nearFull)
         var after = OSDMap.Incremental(epoch: next.epoch + 1, fsid: next.fsid)
@@ -172,7 +173,8 @@ import Testing
             var incremental = try CephDecoder.decode(
                 OSDMap.Incremental.self, from: store.incremental(epoch), named: "osdmap/\(epoch)")
             let committed = incremental
-            let next = try map.applying(incremental)
+            var next = map
+            try next.apply(incremental)
             incremental.cleanTemporaries(old: map, next: next)
             incremental.cleanUpmaps(next: next)
             incremental.updateFullFlags(next: next)

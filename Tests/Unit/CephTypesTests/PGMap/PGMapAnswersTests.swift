@@ -27,7 +27,6 @@ import Testing
             lines(map.poolTable(withHeadings: true) + PGMap.omapNote)
                 == lines(try answer("pg-dump-pools.txt")))
         #expect(lines(map.osdTable) == lines(try answer("pg-dump-osds.txt")))
-        #expect(lines(map.osdPerfTable) == lines(try answer("osd-perf.txt")))
         // A decoded map keeps the manager's order.
         #expect(map.pgTable(map.pgStats.elements, brief: true) == (try answer("pg-dump-pgs_brief.txt")))
     }

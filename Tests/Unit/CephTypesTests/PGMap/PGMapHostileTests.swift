@@ -27,7 +27,6 @@ import Testing
             value.digest.dumpClusterStats(to: &$0)
             value.digest.dumpPoolUsage(PGMapFixture.pools, detailed: true, to: &$0)
         }
-        for pool in PGMapFixture.pools { _ = value.digest.activity(of: pool) }
     }
 
     @Test("A value truncated at any byte is an error")

@@ -46,8 +46,6 @@ import Testing
         #expect(read.pgStats == map.pgStats && read.osdStats == map.osdStats)
         #expect(read.digest.pgSum == map.digest.pgSum)
         #expect(read.osdEpochs[1] == 70)
-        // Some PGs have never been reported.
-        #expect(read.minLastEpochClean == 0)
         #expect(change.pgs.count == 93 && change.osds == [0, 1, 2])
     }
 

@@ -68,7 +68,8 @@ import Testing
 
     private func checksum(_ text: String) -> Checksum {
         let bytes = Array(text.utf8)
-        return Checksum(crc: CRC32C.checksum(bytes, seed: 0xffff_ffff), length: bytes.count)
+        return Checksum(
+            crc: CRC32C.checksum(ByteBuffer(bytes: bytes), seed: 0xffff_ffff), length: bytes.count)
     }
 
     /// Fields without the object around them.
@@ -201,7 +202,7 @@ import Testing
         try map.apply(change)
         #expect(map.osdStats[1] == nil)
         #expect(map.digest.numOSD == 2)
-        #expect(map.digest.poolSum[2]?.storeStats.isZero == true)
+        #expect(map.digest.poolSum[2]?.storeStats == StoreStatFS())
         #expect(map.digest.poolSum[2]?.numStoreStats == 0)
         #expect(map.digest.lastSeq(osd: 1) == 0)
     }
@@ -237,8 +238,5 @@ import Testing
         #expect(map.digest.deltaSpan.seconds == 200)
         #expect(map.digest.poolDelta[3]?.first.stats.sum.numWr == 2000)
         #expect(map.digest.poolDeltaSpan[3]?.seconds == 40)
-        #expect(
-            map.digest.activity(of: PoolFacts(id: 3, name: "p")).contains(
-                "client io 0 B/s wr, 0 op/s rd, 50 op/s wr"))
     }
 }

@@ -64,7 +64,7 @@ import Testing
         try send(.stopped, second)
         try set("max_mds", "2")
         let third = try boot(13)
-        try #require(try ranks.state(ofRank: 1) == .starting)
+        try #require(try ranks.info(ofRank: 1)?.state == .starting)
         return third
     }
 
@@ -100,21 +100,21 @@ import Testing
         try run("mds fail", ["role_or_gid": "s13"])
         #expect(try ranks.stopped == [1] && ranks.ranks == [0] && ranks.failed.isEmpty)
         try boot(14)
-        #expect(try ranks.state(ofRank: 1) == .starting)
+        #expect(try ranks.info(ofRank: 1)?.state == .starting)
     }
 
     @Test func `a rank that was damaged while starting can be repaired`() throws {
         try send(.damaged, try restartSecondRank())
         try run("mds repaired", ["role": "a:1"])
         try boot(14)
-        #expect(try ranks.state(ofRank: 1) == .replay && ranks.stopped.isEmpty)
+        #expect(try ranks.info(ofRank: 1)?.state == .replay && ranks.stopped.isEmpty)
         #expect(cluster.environment.failure == nil)
     }
 
     @Test func `a stopping daemon can report its rank as damaged`() throws {
         let second = try startTwoRanks()
         try set("max_mds", "1")
-        try #require(try ranks.state(ofRank: 1) == .stopping)
+        try #require(try ranks.info(ofRank: 1)?.state == .stopping)
         try send(.damaged, second)
         #expect(try ranks.damaged == [1])
     }

@@ -50,7 +50,9 @@ import Testing
         }
         var change = OSDMap.Incremental(epoch: map.epoch + 1, fsid: map.fsid)
         func checked() throws -> [Int] {
-            let (scope, next) = (OverrideScope(of: change, on: map), try map.applying(change))
+            let scope = OverrideScope(of: change, on: map)
+            var next = map
+            try next.apply(change)
             return [scope.temporaries(of: next).pgTemp.count, scope.upmaps(of: next).pgUpmap.count]
         }
         change.withPool(1, of: map) { $0.snapSeq += 1 }

@@ -39,8 +39,7 @@ import Testing
         #expect(try MonMap.decode(from: monitor.ask("mon getmap").output).ciphers == .strict)
         #expect(monitor.services.auth.keyServer?.ciphers == .strict)
         #expect(String(buffer: try monitor.ask("mon dump").output).contains("auth_allowed_ciphers aes256k\n"))
-        #expect(
-            monitor.release == .squid && monitor.member.featureRequirements.store.impliedRelease == .squid)
+        #expect(monitor.release == .squid)
     }
 
     @Test func `a cluster of 19.2 with ciphers has their commands and options`() throws {

@@ -178,7 +178,10 @@ final class BusyCluster {
         let service = monitor.services.osdMaps
         guard service.hasPending, !service.pending.isEmpty else { return nil }
         let next = service.pending.next
-        guard var applied = try? service.committed.applying(service.pending.incremental) else {
+        var applied = service.committed
+        do {
+            try applied.apply(service.pending.incremental)
+        } catch {
             return "the pending incremental e\(next.epoch) does not apply"
         }
         // These fields differ by design: the encoder sets the time, and the CRUSH map is not encoded yet.
