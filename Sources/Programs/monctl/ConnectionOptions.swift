@@ -5,9 +5,6 @@ import SystemSupport
 
 /// The options that select the cluster, the key and the timeouts.
 struct ConnectionOptions: ParsableArguments {
-    static let defaultName = "client.admin"
-    static let defaultCluster = "ceph"
-
     @Option(
         name: [.short, .long],
         help: ArgumentHelp("The configuration file. (default: /etc/ceph/CLUSTER.conf)", valueName: "file"))
@@ -16,9 +13,9 @@ struct ConnectionOptions: ParsableArguments {
         name: [.short, .long],
         help: ArgumentHelp(
             "The entity to authenticate as; '--id x' means '--name client.x'.", valueName: "entity"))
-    var name = Self.defaultName
+    var name = "client.admin"
     @Option(help: ArgumentHelp("The cluster name, used in default paths.", valueName: "name"))
-    var cluster = Self.defaultCluster
+    var cluster = "ceph"
     @Option(
         name: [.short, .long], help: ArgumentHelp("The keyring file. Overrides ceph.conf.", valueName: "file")
     )

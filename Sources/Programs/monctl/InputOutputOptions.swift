@@ -4,12 +4,10 @@ import SystemSupport
 
 /// The options for a command's input data and for the format and destination of its output.
 struct InputOutputOptions: ParsableArguments {
-    static let defaultFormat = "plain"
-    static let defaultPeriod = 1.0
     private static let formats = ["plain", "json", "json-pretty", "xml", "xml-pretty", "yaml"]
 
     @Option(name: [.short, .long], help: "plain, json, json-pretty, xml, xml-pretty, or yaml (orch only).")
-    var format = Self.defaultFormat
+    var format = "plain"
     @Option(
         name: [.customShort("i"), .customLong("in-file")],
         help: ArgumentHelp("The command's input data; - is stdin.", valueName: "file"))
@@ -21,7 +19,7 @@ struct InputOutputOptions: ParsableArguments {
     @Option(
         name: [.short, .long],
         help: ArgumentHelp("The interval of polling commands such as iostat.", valueName: "seconds"))
-    var period = Self.defaultPeriod
+    var period = 1.0
 
     /// The format to request from the cluster, or nil for plain text.
     var structuredFormat: String? { format == "plain" ? nil : format }

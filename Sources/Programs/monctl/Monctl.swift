@@ -68,7 +68,7 @@ struct Monctl: AsyncParsableCommand {
         }
         do {
             let (options, words) = try OptionOrder.sorted(arguments, after: environmentVariable("CEPH_ARGS"))
-            var command = try CephCommand.plain(words, options: options) ?? parseCommand(options + words)
+            var command = try parseCommand(options + words)
             if var command = command as? any AsyncParsableCommand {
                 try await command.run()
             } else {

@@ -72,7 +72,7 @@ struct MonstoreTool: ParsableCommand {
             StoreSettings.shared = arguments.store
             try ArchiveOptions.validate()
             if let help = Overview.text(for: arguments.normalized) { return Terminal.print(help) }
-            var command = try Ask.plain(arguments.normalized) ?? parseAsRoot(arguments.normalized)
+            var command = try parseAsRoot(arguments.normalized)
             try arguments.output?.redirect(sparing: arguments.store.path)
             if let writer = command as? any StoreWritingCommand {
                 writer.adoptStoreConventions()

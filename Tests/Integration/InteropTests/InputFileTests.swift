@@ -12,25 +12,6 @@ import Testing
         #expect(result.text.hasPrefix("piped"))
     }
 
-    /// A command line with `--timeout` goes through ArgumentParser, and one without is assigned directly.
-    @Test func `monctl applies its options alike with and without ArgumentParser`() throws {
-        let cluster = try OwnCluster(["a"])
-        let file = "\(cluster.directory.path)/file"
-        for options in [
-            [], ["-f", "json"], ["-f", "jsn"], ["--id", "nobody"],
-            ["-n", "client.admin", "--cluster", "other"],
-            ["-k", "/nowhere=here"], ["--ms-client-mode=wrong"], ["-i", "/nowhere"],
-            ["-o", file], ["-f", "xml", "--format=json"], ["--format="],
-        ] {
-            let results = try [[], ["--timeout", "30"]].map { timeout in
-                let words = timeout + ["-c", cluster.configuration] + options + ["fsid"]
-                let answer = try Program.run(Program.built("monctl"), words)
-                return "\(answer.status) \(answer.text) \(answer.errorText)"
-            }
-            #expect(results[0] == results[1], "\(options)")
-        }
-    }
-
     @Test func `monctl refuses an input file that no message can hold`() throws {
         let directory = try TemporaryDirectory()
         let script =

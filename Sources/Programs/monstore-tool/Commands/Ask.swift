@@ -90,22 +90,6 @@ struct Ask: ParsableCommand {
     }
 }
 
-extension Ask {
-    /// Assigns a command line that has no options. ArgumentParser's reflection would take a third of a query's CPU time.
-    /// - Returns: nil for any other command line.
-    static func plain(_ words: [String]) -> Ask? {
-        guard words.count > 2, words[0] == "ask",
-            !words.contains(where: { $0.utf8.first == UInt8(ascii: "-") })
-        else { return nil }
-        var argument = StoreArgument()
-        argument.path = words[1]
-        var ask = Ask()
-        ask.store = argument
-        ask.command = Array(words.dropFirst(2))
-        return ask
-    }
-}
-
 /// `[-f FORMAT] [--at-paxos-version N] [--now TIME] WORDS…`: options may come before or after the words.
 struct AskRequest {
     var words: [String] = []
