@@ -11,7 +11,7 @@ import SystemSupport
 /// handler continues the protocol where this handler stopped.
 extension ConnectionHandler {
     func moveIfDue() {
-        guard mustMove, !isMoving, !isDetached, let context, !mayStay else { return }
+        guard mustMove, !isMoving, !isDetached, let context else { return }
         // A throttle or the arrival budget refers to this socket until its message is admitted.
         guard !isPaused, admission == nil, admitted == nil, arrival?.isHeldBack != true else { return }
         isMoving = true
@@ -26,16 +26,6 @@ extension ConnectionHandler {
         watchBacklog()
         // This empty write completes only after all earlier writes.
         context.writeAndFlush(wrapOutboundOut(ByteBuffer())).whenComplete { _ in moveSoon() }
-    }
-
-    /// Whether the move can wait. A move costs a sixth of an authentication, and most clients leave after one command.
-    ///
-    /// This is checked after each read, and the first timeout check ends the wait. A partly received message, an unfinished
-    /// write, an unauthenticated peer or capacity on the dispatcher's loop ends it earlier.
-    private var mayStay: Bool {
-        guard !hasPassedCheck, arrival == nil, unfinishedWrites == 0 else { return false }
-        guard connection.peerType != .mon, messenger.isDispatcherLoopFull else { return false }
-        return !messenger.sockets.hasUnauthenticated
     }
 
     private func move() {

@@ -29,8 +29,6 @@ extension ConnectionHandler {
             return fail(WireError("idle for \(configuration.idleTimeout.nanoseconds / 1_000_000_000) s"))
         }
         watch(after: min(rest, Self.watchPeriod))
-        hasPassedCheck = true
-        moveIfDue()
     }
 
     private static let watchPeriod = TimeAmount.seconds(30)

@@ -34,8 +34,6 @@ final class ConnectionHandler: ChannelInboundHandler {
     var isMoving = false
     /// Whether the peer has authenticated but its socket is still on the event loop for unauthenticated peers.
     var mustMove = false
-    /// Whether the socket has passed its first timeout check.
-    var hasPassedCheck = false
     var lastActivity = NIODeadline.now()
     var hasBegun = false
     private var isAcknowledgementDue = false

@@ -12,12 +12,9 @@ extension Messenger {
     /// parallel with the dispatcher.
     func loop(for peer: EntityType) -> any EventLoop {
         guard let own = dispatcherLoop else { return group.next() }
-        if peer == .mon || !isDispatcherLoopFull { return own }
+        let isFull = counters(of: own).activeConnections.value >= Self.dispatcherLoopLimit
+        if peer == .mon || !isFull { return own }
         let next = group.next()
         return next === own ? group.next() : next
-    }
-
-    var isDispatcherLoopFull: Bool {
-        dispatcherLoop.map { counters(of: $0).activeConnections.value >= Self.dispatcherLoopLimit } ?? false
     }
 }

@@ -73,14 +73,15 @@ import Testing
         try await unauthenticated.shutdownGracefully()
     }
 
-    @Test(arguments: [false, true])
-    func `a client stays until its first check or the next peer`(hasNextPeer: Bool) async throws {
+    @Test func `a client leaves the authentication loop at once, also if the dispatcher's loop is full`()
+        async throws
+    {
         let unauthenticated = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         let (served, heard, network) = (Recorder(echoes: true), Recorder(), TestNetwork())
         let own = TestNetwork.group.next()
         let monitor = try await network.monitor(
             0, served, unauthenticatedGroup: unauthenticated, dispatcherLoop: own
-        ) { $0.readyTimeout = hasNextPeer ? .hours(1) : .seconds(3) }
+        ) { $0.readyTimeout = .hours(1) }
         monitor.counters(of: own).activeConnections.add(Int(Messenger.dispatcherLoopLimit))
         let client = network.client(heard)
         let outgoing = client.connect(to: monitor.ownAddresses, type: .mon)
@@ -90,18 +91,9 @@ import Testing
         func hasMoved() -> Bool {
             connection.state.withLockedValue { $0.transport }?.channel.eventLoop !== unauthenticated.next()
         }
-        var neighbor: (any Channel)?
-        if hasNextPeer {
-            #expect(!hasMoved())
-            let address = try #require(monitor.ownAddresses.msgr2).socketAddress()
-            neighbor = try await ClientBootstrap(group: TestNetwork.group).connect(to: address).get()
-            try await eventually("the neighbor is accepted") { monitor.sockets.hasUnauthenticated }
-            outgoing.send(ping(2))
-        }
         try await eventually("the socket has moved") { hasMoved() }
-        outgoing.send(ping(3))
-        try await heard.wait { $0.tids == (hasNextPeer ? [1, 2, 3] : [1, 3]) }
-        try await neighbor?.close()
+        outgoing.send(ping(2))
+        try await heard.wait { $0.tids == [1, 2] }
         await client.shutdown()
         await monitor.shutdown()
         try await unauthenticated.shutdownGracefully()

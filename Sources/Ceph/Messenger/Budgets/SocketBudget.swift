@@ -83,8 +83,6 @@ final class SocketBudget: Sendable {
         }
     }
 
-    var hasUnauthenticated: Bool { state.withLockedValue { !$0.protected.isEmpty || !$0.evictable.isEmpty } }
-
     var isFull: Bool { state.withLockedValue { $0.peers.count >= limits.peers } }
 
     func leave(_ id: UInt64) {
