@@ -25,11 +25,10 @@ struct LoginBench: AsyncParsableCommand {
 
     /// The default is long because thousands of clients share this program's two threads, which delays them.
     @Option(
-        name: [.customLong("timeout"), .long],
         help: ArgumentHelp(
             "Timeout before a client abandons its first attempt and reconnects (librados: 3).",
             valueName: "seconds"))
-    var patience = 60
+    var timeout = 60
 
     @Option(help: "Pid file of the cluster's only monitor, to measure its CPU time.")
     var pidFile: String?
@@ -39,7 +38,7 @@ struct LoginBench: AsyncParsableCommand {
 
     func validate() throws {
         guard (1...20_000).contains(clients) else { throw ValidationError("--clients takes 1 to 20000") }
-        guard (1...3600).contains(patience) else { throw ValidationError("--timeout takes 1 to 3600") }
+        guard (1...3600).contains(timeout) else { throw ValidationError("--timeout takes 1 to 3600") }
     }
 
     func run() async throws {
@@ -47,7 +46,7 @@ struct LoginBench: AsyncParsableCommand {
         try Self.allowSockets(clients)
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
         var target = try await credentials.target(conf, group)
-        target.huntInterval = .seconds(Int64(patience))
+        target.huntInterval = .seconds(Int64(timeout))
         var runs: [LoginRun] = []
         for (name, atOnce) in [("in turn", 1), ("at once", clients)] {
             let all = (0..<clients).map { _ in MonClient(group: group, configuration: target) }

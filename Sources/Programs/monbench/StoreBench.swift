@@ -22,9 +22,8 @@ struct StoreBench: ParsableCommand {
             """)
 
     @Option(
-        name: [.customLong("directory"), .long],
         help: ArgumentHelp("Directory in which to create the temporary store.", valueName: "directory"))
-    var folder: String = Invocation.environment["TMPDIR"] ?? "/tmp"
+    var directory: String = Invocation.environment["TMPDIR"] ?? "/tmp"
 
     @Option(help: "Numbers of proposers, 1 to 64, with one run for each.")
     var proposers: String = "1,32"
@@ -45,9 +44,9 @@ struct StoreBench: ParsableCommand {
     var format = BenchFormat.plain
 
     func validate() throws {
-        guard FileSystem.isDirectory(folder) else {
+        guard FileSystem.isDirectory(directory) else {
             throw ValidationError(
-                "--directory \(folder): not a directory; give an existing one on the disk to measure")
+                "--directory \(directory): not a directory; give an existing one on the disk to measure")
         }
         guard !numbers.isEmpty, numbers.allSatisfy({ (1...64).contains($0) }) else {
             throw ValidationError("--proposers takes numbers from 1 to 64, such as 1,8,32")
@@ -76,7 +75,7 @@ struct StoreBench: ParsableCommand {
     }
 
     func run() throws {
-        let scratch = "\(folder)/monbench-\(UUID().uuidString)"
+        let scratch = "\(directory)/monbench-\(UUID().uuidString)"
         try FileSystem.makeDirectory(scratch, mode: 0o700)
         defer { try? FileSystem.removeTree(scratch) }
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
