@@ -255,8 +255,6 @@ package final class DaemonEnvironment: Environment {
 
     package func corruptStores() -> [String] { RepairFiles(directory: dataDirectory).keptStores }
 
-    package func scratchWarning() -> String? { (try? MonitorDirectory(path: dataDirectory))?.scratchWarning }
-
     // MARK: Messages
 
     package func send(_ message: MessageEnvelope, toMonitor addresses: EntityAddressVector) {

@@ -2,7 +2,6 @@ import ArgumentParser
 import BuildIdentity
 import Glibc
 import Monitor
-import MonitorStore
 import SystemSupport
 
 @main
@@ -77,10 +76,6 @@ struct MonstoreTool: ParsableCommand {
             if let writer = command as? any StoreWritingCommand {
                 writer.adoptStoreConventions()
                 try writer.refuseLostLog()
-            }
-            if let warning = arguments.store.path.flatMap({ try? MonitorDirectory(path: $0) })?.scratchWarning
-            {
-                Terminal.note("warning: \(warning)")
             }
             Terminal.progress(type(of: command)._commandName)
             defer { Terminal.endProgress() }

@@ -6,22 +6,6 @@ extension MonitorDirectory {
     /// The record of a move that was interrupted or is in progress. No program can open the store meanwhile.
     package var unfinishedMove: MoveRecord? { MoveRecord(in: database) }
 
-    /// The scratch copy to which an interrupted `compact` of an earlier version has left a link. Monitors can run on it.
-    package var linkedScratchCopy: String? {
-        guard FileSystem.linkTarget(of: database) != nil, let target = FileSystem.resolved(database),
-            MoveRecord.isScratchCopy(target)
-        else { return nil }
-        return target
-    }
-
-    /// Says where the store is and how to get it back, if a monitor would run on a scratch copy.
-    package var scratchWarning: String? {
-        linkedScratchCopy.map {
-            "the only copy of the store is in the scratch directory \($0), to which \(database) links. Keep that "
-                + "directory, stop the monitor, and run 'monstore-tool \(Escape.shellWord(path ?? database)) compact'"
-        }
-    }
-
     /// Refuses a data directory whose `store.db` is a link that leads nowhere. Its store may only be unmounted.
     package static func refuseDanglingLink(in path: String) throws {
         let database = "\(path)/store.db"

@@ -46,8 +46,28 @@ package final class StoreMove {
         try finish(from: path)
     }
 
+    /// Brings a store that is away back into its data directory. The monitor and `compact` call this before they open a store.
+    /// - Parameter report: receives lines for the operator.
+    /// - Returns: false if the store was not away.
+    @discardableResult
+    package static func finishInterrupted(in directory: MonitorDirectory, report: (String) -> Void) throws
+        -> Bool
+    {
+        let source = directory.unfinishedMove?.source ?? directory.linkedScratchCopy
+        let isAway = source != nil || directory.unfinishedMove != nil
+        guard isAway || FileSystem.exists(directory.linkReplacement) else { return false }
+        let move = try StoreMove(directory)
+        if let source { report("finishing the interrupted move from \(source)") }
+        try move.resume()
+        if let source, FileSystem.exists(source) {
+            report("kept \(source): remove it once no copy of this data directory needs it")
+        }
+        return isAway
+    }
+
     /// Finishes an interrupted move, if there is one.
     package func resume() throws {
+        try? FileSystem.removeTree(directory.linkReplacement)
         if let copy = directory.linkedScratchCopy { return try moveBack(linked: copy) }
         guard let record = MoveRecord(in: database) else { return }
         guard let source = record.source, (try? FileStatus(notFollowing: source))?.isDirectory == true else {
@@ -122,17 +142,11 @@ package final class StoreMove {
         try step { try access.replace("\(database)/CURRENT", with: current) }
     }
 
-    /// Earlier versions left `store.db` as a link to the copy. A directory with a record takes the place of that link.
+    /// Puts a directory with a record in the place of the link, and finishes that move. Until the exchange, a failure leaves
+    /// the link, through which the store still opens.
     private func moveBack(linked copy: String) throws {
-        let home = "\(database).moving"
-        try? FileSystem.removeTree(home)
-        let needed = DatabaseDirectory.size(of: copy) + CompactionSpace.headroom
-        guard needed <= DiskSpace(of: FileSystem.parent(of: database))?.free ?? .max else {
-            throw StoreError(
-                .inputOutput,
-                "cannot move the store back from \(copy): \(FileSystem.parent(of: database)) needs \(CephUnits.bytes(needed)) "
-                    + "of free space; free some, and run compact again")
-        }
+        let home = directory.linkReplacement
+        try requireSpace(toMoveBack: copy)
         try verify(copy)
         try step { try FileSystem.makeDirectory(home, mode: 0o700) }
         try step { try FileSystem.write([], to: "\(home)/LOCK", mode: 0o600) }
@@ -147,8 +161,34 @@ package final class StoreMove {
         try finish(from: copy)
     }
 
+    private func requireSpace(toMoveBack copy: String) throws {
+        let parent = FileSystem.parent(of: database)
+        guard let space = DiskSpace(of: parent) else { return }
+        // By default, a monitor starts only if 6 % of its disk is free.
+        let needed = DatabaseDirectory.size(of: copy) + CompactionSpace.headroom + space.total / 16
+        guard needed > space.free else { return }
+        throw StoreError(
+            .inputOutput,
+            "cannot move the store back from \(copy), its only copy: \(parent) needs \(CephUnits.bytes(needed)) of free space. "
+                + "Keep that copy, free some space, and run 'monstore-tool \(Escape.shellWord(parent)) compact' while the monitor is stopped"
+        )
+    }
+
     private func step(_ body: () throws -> Void) throws {
         try willStep()
         try translated(body)
     }
+}
+
+extension MonitorDirectory {
+    /// The scratch copy to which `store.db` links, if an interrupted `compact --scratch` of an earlier version has left that link.
+    fileprivate var linkedScratchCopy: String? {
+        guard FileSystem.linkTarget(of: database) != nil, let target = FileSystem.resolved(database),
+            MoveRecord.isScratchCopy(target)
+        else { return nil }
+        return target
+    }
+
+    /// The directory that is exchanged with that link. A kill may leave it behind, but never with the only copy of a store.
+    fileprivate var linkReplacement: String { "\(database).moving" }
 }

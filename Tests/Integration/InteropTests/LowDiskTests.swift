@@ -96,22 +96,36 @@ import Testing
         #expect(!FileManager.default.fileExists(atPath: holder))
     }
 
-    @Test func `A monitor that runs on a linked scratch copy raises a health warning`() throws {
+    @Test func `A monitor brings back a linked scratch copy, or says that it is missing`() throws {
         let (cluster, scratch) = (try OwnCluster(), try TemporaryDirectory())
         cluster.stop()
         let holder = "\(scratch.path)/monstore-compact.1"
         try Program.run(
             "sh",
             ["-c", "mkdir $1; mv $0/store.db $1; ln -s $1/store.db $0", cluster.dataDirectory(), holder])
-        try cluster.start("a")
-        try waitUntil("the health warning") { try monctl(cluster, "health", "detail").text.contains(holder) }
-        cluster.stop()
         try Program.run("mv", [holder, holder + "~"])
         for option in ["-f", "--mkfs"] {
             let run = try Program.run(
                 OwnCluster.executable, ["-c", cluster.configuration, "-i", "a", option])
             #expect(run.status != 0 && run.errorText.contains(holder), "\(run.errorText)")
         }
+        try Program.run("mv", [holder + "~", holder])
+        try cluster.start("a")
+        #expect(try monctl(cluster, "fsid").status == 0)
+        #expect(!FileManager.default.fileExists(atPath: holder))
+    }
+
+    @Test func `A monitor starts on a linked scratch copy that its disk has no space for`() throws {
+        let cluster = try OwnCluster()
+        let scratch = try TemporaryDirectory()
+        cluster.stop()
+        let holder = "\(scratch.path)/monstore-compact.1"
+        // A sparse file makes the store larger than the disk's free space.
+        let script = "mkdir $1; mv $0/store.db $1; ln -s $1/store.db $0; truncate -s 8T $1/store.db/LOG.old.1"
+        try Program.run("sh", ["-c", script, cluster.dataDirectory(), holder])
+        try cluster.start("a")
+        #expect(try monctl(cluster, "fsid").status == 0)
+        #expect(cluster.log().contains("cannot move the store back from \(holder)"))
     }
 
     @Test(arguments: ["leveldb", "rocksdb"])

@@ -263,13 +263,13 @@ struct FullDiskCompactionTests {
     }
 
     @Test(arguments: StoreEngine.allCases)
-    func `A link to a scratch copy from an earlier version is reported, and compact brings the store back`(
+    func `A store behind an earlier version's link to a scratch copy opens, and compact brings it back`(
         engine: StoreEngine
     ) throws {
         let expected = try makeStore(engine, live: 1)
         let holder = "\(scratch.path)/monstore-compact.1"
         try Program.run("sh", ["-c", "mkdir $1; mv $0/store.db $1; ln -s $1/store.db $0", store, holder])
-        #expect(try Tool.run(store, "check").errorText.contains(holder))
+        #expect(try Tool.run(store, "list-crc").output == expected)
         try Program.run("mv", [holder, holder + "~"])
         #expect(try Tool.run(store, "compact").errorText.contains(holder))
         try Program.run("mv", [holder + "~", holder])

@@ -77,7 +77,6 @@ import Testing
             let directory = try prepare()
             try FileSystem.removeTree(directory.database)
             try FileSystem.makeSymlink(directory.database, to: copy)
-            #expect(directory.scratchWarning?.contains(copy) == true)
             let isDone = try run(in: directory, killedAt: step) { try $0.resume() }
             try StoreMove(directory).resume()
             #expect(FileSystem.linkTarget(of: directory.database) == nil, "step \(step)")

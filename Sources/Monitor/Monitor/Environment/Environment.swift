@@ -18,8 +18,6 @@ package protocol Environment: ConsensusEnvironment {
     var impairments: [String] { get }
     /// The paths of the corrupt stores that self-repair has replaced and kept.
     func corruptStores() -> [String]
-    /// Where the store is and how to get it back, if the monitor runs on a scratch copy.
-    func scratchWarning() -> String?
 
     /// Closes a connection.
     func close(_ connection: ConnectionID)
@@ -74,5 +72,4 @@ extension Environment {
     package var compactionShortage: Duration? { nil }
     package var impairments: [String] { [] }
     package func corruptStores() -> [String] { [] }
-    package func scratchWarning() -> String? { nil }
 }

@@ -13,7 +13,6 @@ struct DiskHealth: MonitorComponent {
 
     func check(_ next: inout HealthCheckMap) {
         checkRepairs(&next)
-        checkLocation(&next)
         let stats = environment.dataStatistics()
         checkFreeSpace(stats, &next)
         let size = stats.storeStats.bytesTotal
@@ -77,14 +76,6 @@ struct DiskHealth: MonitorComponent {
         }
         return
             "\(share), including deleted values; 'monstore-tool DIR summary' on its host shows what is live"
-    }
-
-    private func checkLocation(_ next: inout HealthCheckMap) {
-        guard let warning = environment.scratchWarning() else { return }
-        next.add(
-            "MON_STORE_IN_SCRATCH", .warning,
-            "mon%plurals% %names% %isorare% running on a scratch copy of the store",
-            count: 1, detail: ["mon.\(monitor.name): \(warning)"])
     }
 
     /// Warns until the operator has removed the corrupt stores that this monitor has replaced.

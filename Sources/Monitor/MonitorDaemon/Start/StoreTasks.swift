@@ -168,13 +168,13 @@ enum StoreTasks {
 
     /// Finishes a move of the store that a kill or a power loss has interrupted.
     static func finishMove(in path: String, _ log: FileLog) throws {
-        guard let directory = try? MonitorDirectory(path: path), let record = directory.unfinishedMove else {
-            return
+        guard let directory = try? MonitorDirectory(path: path) else { return }
+        do {
+            try StoreMove.finishInterrupted(in: directory) { log.note($0, level: -1) }
+        } catch  where directory.unfinishedMove == nil {
+            // Only the record of a move keeps a store from opening.
+            log.note("warning: \(error)", level: -1)
         }
-        if let source = record.source {
-            log.note("finishing the interrupted move of the store from \(source)", level: -1)
-        }
-        try StoreMove(directory).resume()
     }
 
     static func requireStore(in directory: String) throws {

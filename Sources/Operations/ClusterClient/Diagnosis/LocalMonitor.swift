@@ -179,7 +179,7 @@ struct LocalMonitor: Sendable {
             faults.append(QuorumFinding(.storeMoved, "\(error)"))
         }
         let directory = try? MonitorDirectory(path: path)
-        if let text = directory?.unfinishedMove?.description ?? directory?.scratchWarning {
+        if let text = directory?.unfinishedMove?.description {
             faults.append(QuorumFinding(.storeMoved, text))
         }
     }

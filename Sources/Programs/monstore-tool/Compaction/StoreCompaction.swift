@@ -20,8 +20,7 @@ final class StoreCompaction {
     }
 
     func run() throws {
-        if directory.unfinishedMove != nil || directory.linkedScratchCopy != nil {
-            try finishMove()
+        if try finishMove() {
             try fits(removeLeftovers)
             return
         }
@@ -71,13 +70,13 @@ final class StoreCompaction {
         return (try? RocksDBRewrite(of: SnapshotStore(path: database), at: database)) != nil
     }
 
-    private func finishMove() throws {
-        let source = directory.unfinishedMove?.source ?? directory.linkedScratchCopy
-        let move = try StoreMove(directory)
-        if let source { Terminal.note("finishing the interrupted move from \(source)") }
-        try DeferredStop.during(move.resume)
-        guard let source, FileSystem.exists(source) else { return }
-        Terminal.note("kept \(source): remove it once no copy of this data directory needs it")
+    /// - Returns: false if the store was not away.
+    private func finishMove() throws -> Bool {
+        var wasAway = false
+        try DeferredStop.during {
+            wasAway = try StoreMove.finishInterrupted(in: directory) { Terminal.note($0) }
+        }
+        return wasAway
     }
 
     /// Removes the databases that killed commands have left.
@@ -86,8 +85,6 @@ final class StoreCompaction {
         let exchange = try StoreExchange(compacting: directory)
         defer { extendLifetime(exchange) }
         exchange.discardEarlierCompactions()
-        // Earlier versions used this name for a link, or for a database that they had replaced.
-        try? FileSystem.removeTree("\(database).moving")
     }
 
     /// - Returns: nil if the disk is too full.
