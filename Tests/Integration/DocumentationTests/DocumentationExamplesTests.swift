@@ -22,17 +22,26 @@ import Testing
             "Ceph/CephEncoding", "Ceph/CephTypes", "Store/DatabaseReader", "Store/LevelDBWriter",
             "Store/MonitorStore", "Store/StoreAnalysis",
         ]
-        let source = Self.lines(of: try String(contentsOfFile: #filePath, encoding: .utf8))
-        for path in modules {
-            let module = URL(filePath: path).lastPathComponent
-            let page = Self.root.appendingPathComponent("Sources/\(path)/\(module).docc/\(module).md")
-            let text = try String(contentsOf: page, encoding: .utf8)
-            let examples = text.components(separatedBy: "```swift\n").dropFirst()
-            #expect(!examples.isEmpty, "\(module) has no example")
-            for example in examples {
-                let code = Self.lines(of: example.components(separatedBy: "```")[0])
-                #expect(source.contains(code), "\(module): no test has the example\n\(code)")
-            }
+        for path in modules { try expectExamples(of: path, in: #filePath) }
+    }
+
+    @Test(arguments: ["Ceph/CephEncoding", "Ceph/CephTypes", "Store/MonitorStore"])
+    func `The outside package has every example of a library`(path: String) throws {
+        let module = URL(filePath: path).lastPathComponent
+        let sources = "\(Fixtures.directory)/compatibility/outside/Sources/outside"
+        try expectExamples(of: path, in: "\(sources)/\(module)Examples.swift")
+    }
+
+    private func expectExamples(of path: String, in file: String) throws {
+        let source = Self.lines(of: try String(contentsOfFile: file, encoding: .utf8))
+        let module = URL(filePath: path).lastPathComponent
+        let page = Self.root.appendingPathComponent("Sources/\(path)/\(module).docc/\(module).md")
+        let text = try String(contentsOf: page, encoding: .utf8)
+        let examples = text.components(separatedBy: "```swift\n").dropFirst()
+        #expect(!examples.isEmpty, "\(module) has no example")
+        for example in examples {
+            let code = Self.lines(of: example.components(separatedBy: "```")[0])
+            #expect(source.contains(code), "\(module): \(file) lacks the example\n\(code)")
         }
     }
 

@@ -1,4 +1,4 @@
-// swift-tools-version: 6.1
+// swift-tools-version: 6.2
 import PackageDescription
 
 // tools/verify/libraries says where this repository is.
@@ -6,7 +6,7 @@ let url = Context.environment["SWIFT_CEPH_MON_URL"] ?? ""
 
 let package = Package(
     name: "outside",
-    dependencies: [.package(url: url, exact: "1.0.0")],
+    dependencies: [.package(url: url, branch: "main")],
     targets: [
         .executableTarget(
             name: "outside",

@@ -1,13 +1,11 @@
-import CephEncoding
-import CephTypes
 import MonitorStore
 
-// Prints the pools of a monitor's store: a program that somebody else has written with the libraries.
-let directory = try MonitorDirectory(path: CommandLine.arguments[1])
-let store = try SnapshotStore(path: directory.database)
-if let epoch = try store.version("osdmap", "last_committed"),
-    let value = try store.value(of: StoreKey("osdmap", "full_\(epoch)"))
-{
-    let map = try CephDecoder.decode(OSDMap.self, from: value, named: "osdmap")
-    print("epoch \(map.epoch):", CephFormatter.format(map, as: .json).prefix(12))
-}
+// Runs the examples of the libraries' API pages on a monitor's data directory, which it changes.
+let path = CommandLine.arguments[1]
+try copyLease()
+try printNewestEpoch(path: path)
+
+let snapshot = try SnapshotStore(path: MonitorDirectory(path: path).database)
+if let value = try snapshot.value(of: StoreKey("monmap", "1")) { try printMonitors(value: value) }
+if let value = try snapshot.value(of: StoreKey("osdmap", "full_19")) { try printPlacements(value: value) }
+try writeNote(store: MonitorDirectory(path: path).open())
