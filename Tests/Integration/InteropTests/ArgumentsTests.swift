@@ -4,7 +4,7 @@ import MonitorServices
 import TestSupport
 import Testing
 
-/// The commands and options that scripts use: `Fixtures/compatibility/arguments.txt`.
+/// The commands and options that the manual shows: `Fixtures/compatibility/arguments.txt`.
 @Suite(.tier(.slow)) struct ArgumentsTests {
     private struct Help: Decodable {
         let command: Command
@@ -33,15 +33,13 @@ import Testing
         let old = try String(contentsOfFile: fixture, encoding: .utf8).split(separator: "\n").map(String.init)
         #expect(old.count > 350)
         var new: Set<String> = []
-        for program in ["monstore-tool", "monsim", "monbench"] {
+        for program in ["monstore-tool", "monctl", "monsim", "monbench"] {
             let help = try Program.run(Program.built(program), ["--experimental-dump-help"])
             try Self.collect(JSONDecoder().decode(Help.self, from: help.output).command, program, into: &new)
         }
-        for program in ["monctl", "swift-ceph-mon"] {
-            let help = try Program.run(Program.built(program), ["--help"]).text
-            for option in help.matches(of: /(?:^|[^\w-])(--?[a-z][a-z-]*)/) {
-                new.insert("\(program) \(option.1)")
-            }
+        let help = try Program.run(Program.built("swift-ceph-mon"), ["--help"]).text
+        for option in help.matches(of: /(?:^|[^\w-])(--?[a-z][a-z-]*)/) {
+            new.insert("swift-ceph-mon \(option.1)")
         }
         // An argument that was required may have become optional.
         let lost = old.filter { !new.contains($0) && !new.contains(Self.withoutNeed($0)) }

@@ -82,7 +82,7 @@ import Testing
         }
     }
 
-    @Test func `Exit statuses and the JSON of commands are what scripts rely on`() throws {
+    @Test func `Exit statuses and the JSON of commands are what the manual shows`() throws {
         let sample = "\(directory.path)/8736822-leveldb/mon.a"
         let other = "\(directory.path)/8736822-rocksdb/mon.a"
         let recorded = try text("\(Self.fixtures)/answers.txt").components(separatedBy: "$ ").dropFirst()
