@@ -20,9 +20,9 @@ package struct FeatureRequirements {
             throw MonitorStartError(
                 "the store needs features that this monitor lacks: \(known.unsupported(of: store))")
         }
-        guard monmap.level <= program.newest else {
+        guard monmap.release <= program.newest else {
             throw MonitorStartError(
-                "the store is from Ceph \(monmap.level.rawValue), but this monitor supports releases up to "
+                "the store is from Ceph \(monmap.release.rawValue), but this monitor supports releases up to "
                     + "\(program.newest.rawValue) (\(program.newest)): start that release's ceph-mon on it"
             )
         }

@@ -65,7 +65,7 @@ package final class QuorumMember {
         self.tunables = tunables
         self.delegate = delegate
         addressesByRank = monmap.addressesByRank
-        encodedMonMap = CephEncoder.encode(monmap, level: monmap.level)
+        encodedMonMap = CephEncoder.encode(monmap, level: monmap.release)
         rank = monmap.rank(of: name) ?? -1
     }
 
@@ -128,8 +128,9 @@ package final class QuorumMember {
     package func leadOffline() {
         rank = monmap.rank(of: name) ?? 0
         let terms = QuorumTerms(
-            features: .all(of: monmap.level),
-            monFeatures: .supported(by: monmap.level).union(monmap.requiredFeatures), release: monmap.level,
+            features: .all(of: monmap.release),
+            monFeatures: .supported(by: monmap.release).union(monmap.requiredFeatures),
+            release: monmap.release,
             newestRelease: quorumState.terms.newestRelease)
         enter(ElectionOutcome(leader: rank, quorum: [rank], terms: terms))
         paxos.state = .active
@@ -300,7 +301,7 @@ package final class QuorumMember {
         let old = monmap
         monmap = map
         addressesByRank = map.addressesByRank
-        encodedMonMap = CephEncoder.encode(map, level: map.level)
+        encodedMonMap = CephEncoder.encode(map, level: map.release)
         featureRequirements.monmapChanged(to: map)
         if map.epoch > old.epoch { elector.removeRanks(of: map) }
         if addressesByRank != old.addressesByRank {
@@ -353,6 +354,6 @@ extension MonMap {
             || disallowedLeaders != old.disallowedLeaders || stretchModeEnabled != old.stretchModeEnabled
             || tiebreakerMonitor != old.tiebreakerMonitor
             // The quorum's common features are negotiated in an election.
-            || level != old.level
+            || release != old.release
     }
 }

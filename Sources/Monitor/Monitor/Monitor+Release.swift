@@ -9,7 +9,7 @@ extension Monitor {
 
     /// Updates commands, options and the reported version after the monmap's release has changed.
     func releaseChanged() {
-        changeOptions { $0.level = release }
+        changeOptions { $0.release = release }
         chooseVersion()
     }
 
@@ -23,7 +23,7 @@ extension Monitor {
         let tolerated = toleratedOptions
         version = observed ?? newest(in: reportedMonitorMetadata) ?? .typical(of: release)
         let extras = CommandExtras(of: self)
-        if commands.level != release || commands.extras != extras {
+        if commands.release != release || commands.extras != extras {
             commands = commands.matching(release, extras)
         }
         // Stored options were validated against the previous version's tables.

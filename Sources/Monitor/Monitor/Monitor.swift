@@ -102,10 +102,10 @@ package final class Monitor {
         self.environment = environment
         began = environment.monotonicTime
         self.options = options
-        self.options.level = monmap.level
+        self.options.release = monmap.release
         tunables = MonitorTunables(self.options)
         self.options.identity.name = AuthEntityName(.mon, name)
-        commands = CommandRegistry.ofMonitor[self.options.level]
+        commands = CommandRegistry.ofMonitor[self.options.release]
         operations = OperationTracker(environment: environment, limits: .init(self.options))
         self.moreServices = moreServices(serviceHost.context)
         member.servicePrefixes = services.all.map(\.name)

@@ -29,7 +29,7 @@ package enum Invariant: String, Sendable {
     case monitorInvariants = "a monitor's own invariants hold"
     case siteLost = "writes continue after a site fails"
     case siteBack = "a stretch cluster recovers by itself"
-    case level = "the release follows the oldest ceph-mon, and never decreases"
+    case release = "the release follows the oldest ceph-mon, and never decreases"
     case newestData = "no site serves alone without the newest data"
 }
 
@@ -67,7 +67,7 @@ final class InvariantChecker {
     private(set) var readsDone = 0
     private(set) var lastWriteTime: Int64 = 0
     /// The cluster's release, as of the monmap epoch `levelEpoch`.
-    var level = CephRelease.pacific
+    var release = CephRelease.pacific
     var levelEpoch: UInt32 = 0
 
     init(_ simulation: Simulation) { self.simulation = simulation }

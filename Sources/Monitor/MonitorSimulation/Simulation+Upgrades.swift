@@ -21,18 +21,18 @@ extension Simulation {
     }
 
     /// The release that the cluster needs of its monitors.
-    package var level: CephRelease {
-        hosts.compactMap { $0.process?.monitor.release }.max() ?? checker.level
+    package var release: CephRelease {
+        hosts.compactMap { $0.process?.monitor.release }.max() ?? checker.release
     }
 
     /// Installs another program on a host that is down. Like an operator, it chooses no release below the
     /// cluster's or the oldest ceph-mon's, and upgrades ceph-mon by at most two releases.
     func install(_ choice: Int64, on host: SimulatedHost) {
         // While all monitors are down, only a store shows that the release has just risen.
-        let level = max(level, (try? MonMap.stored(in: host.disk))?.minMonRelease ?? .unknown)
+        let release = max(release, (try? MonMap.stored(in: host.disk))?.minMonRelease ?? .unknown)
         let oldest = hosts.filter { !$0.isRetired && $0.program.isCephMon }.map(\.program.newest).min()
-        let lowest = max(level, oldest ?? level).rawValue
-        let highest = level.rawValue + 2
+        let lowest = max(release, oldest ?? release).rawValue
+        let highest = release.rawValue + 2
         let releases = (lowest...max(lowest, highest)).map(CephRelease.init).filter { $0 <= .newest }
         let programs = [.own] + releases.map { MonitorProgram(newest: $0, isCephMon: true) }
         host.program = programs[Int(choice) % programs.count]
@@ -46,9 +46,9 @@ extension Simulation {
 
     /// Upgrades a monitor to the cluster's release if its program is older.
     func upgrade(_ host: SimulatedHost) {
-        guard host.program.newest < level else { return }
+        guard host.program.newest < release else { return }
         takeDown(host)
-        host.program = MonitorProgram(newest: level, isCephMon: host.program.isCephMon)
+        host.program = MonitorProgram(newest: release, isCephMon: host.program.isCephMon)
         start(host)
     }
 }
@@ -58,18 +58,20 @@ extension InvariantChecker {
     func checkRelease(of monitor: Monitor) {
         let found = monitor.release
         if monitor.monmap.epoch > levelEpoch {
-            if found < level {
-                report(.level, "monmap \(monitor.monmap.epoch) is at \(found), one before it was at \(level)")
+            if found < release {
+                report(
+                    .release, "monmap \(monitor.monmap.epoch) is at \(found), one before it was at \(release)"
+                )
             }
             levelEpoch = monitor.monmap.epoch
-            level = found
+            release = found
         }
         for host in simulation.hosts where monitor.quorum.contains(monitor.monmap.rank(of: host.name) ?? -1) {
             // A monitor that was restarted with another program may be listed although it has not rejoined
             // yet.
             if host.process?.monitor.isInQuorum == true, host.program.newest < found {
                 report(
-                    .level, "the cluster is at \(found), and mon.\(host.name) knows \(host.program.newest)")
+                    .release, "the cluster is at \(found), and mon.\(host.name) knows \(host.program.newest)")
             }
         }
     }
@@ -78,7 +80,7 @@ extension InvariantChecker {
     func checkFinalRelease() {
         let oldest = simulation.hosts.filter { !$0.isRetired && $0.program.isCephMon }.map(\.program.newest)
             .min()
-        guard let oldest, level != oldest else { return }
-        report(.level, "the cluster stays at \(level), but the oldest ceph-mon is \(oldest)")
+        guard let oldest, release != oldest else { return }
+        report(.release, "the cluster stays at \(release), but the oldest ceph-mon is \(oldest)")
     }
 }

@@ -269,7 +269,7 @@ package final class Simulation {
             return
         }
         // The host got its program while the cluster's release was being raised. Ceph would lock it out too.
-        if host.program.newest < level {
+        if host.program.newest < release {
             return schedule(at: now + 1_000_000_000) { [weak self] in self?.upgrade(host) }
         }
         checker.report(.stability, "mon.\(host.name): \(reason)")

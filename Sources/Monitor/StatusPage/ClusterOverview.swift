@@ -38,7 +38,7 @@ package struct ClusterOverview {
     }
 
     package var json: [UInt8] {
-        var formatter = CephFormatter.strict(.json, level: monitor.release)
+        var formatter = CephFormatter.strict(.json, release: monitor.release)
         formatter.object("") { page in
             page.bool("live", isLive)
             page.float("time", monitor.environment.now.inSeconds)

@@ -12,7 +12,7 @@ struct MapText {
     /// The stored value. For `crushmap`, this is the OSD map that contains it.
     let value: ByteBuffer
     /// The release whose fields and texts are shown.
-    let level: CephRelease
+    let release: CephRelease
 
     func write(_ style: CephFormatter.Style?, to output: inout Output) throws {
         guard let style else {
@@ -21,7 +21,7 @@ struct MapText {
             return try output.write(CephFormatter.streamed(try text.cephBytes))
         }
         // Like osdmaptool, writes JSON without a line break at the end.
-        try output.write(CephFormatter.format(record, as: style, named: name, level: level))
+        try output.write(CephFormatter.format(record, as: style, named: name, release: release))
     }
 
     private var record: any CephRecord {
@@ -42,11 +42,11 @@ struct MapText {
     private var text: String {
         get throws {
             switch try record {
-            case let map as OSDMap: return map.printed(at: level)
-            case let map as CrushMap: return try map.decompiled(at: level)
-            case let map as MonMap: return map.text(at: level)
-            case let map as FSMap: return map.text(at: level)
-            case let record: return CephFormatter.format(record, as: .json, level: level)
+            case let map as OSDMap: return map.printed(at: release)
+            case let map as CrushMap: return try map.decompiled(at: release)
+            case let map as MonMap: return map.text(at: release)
+            case let map as FSMap: return map.text(at: release)
+            case let record: return CephFormatter.format(record, as: .json, release: release)
             }
         }
     }

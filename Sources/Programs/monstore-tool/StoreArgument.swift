@@ -76,9 +76,9 @@ struct StoreArgument: ParsableArguments {
     }
 
     /// The release whose encodings the cluster's monitors write.
-    var level: CephRelease {
+    var release: CephRelease {
         get throws {
-            guard isBackup else { return try directory.level }
+            guard isBackup else { return try directory.release }
             return max(try openForReading().minMonRelease(), .pacific)
         }
     }

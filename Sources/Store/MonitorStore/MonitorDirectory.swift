@@ -158,11 +158,11 @@ public struct MonitorDirectory: Sendable {
 
     /// The release whose encodings the cluster's monitors write, taken from `min_mon_release`. A store
     /// without that file, or from an older release, counts as 16.2.
-    public var level: CephRelease {
-        let release = minMonRelease.flatMap {
+    public var release: CephRelease {
+        let stored = minMonRelease.flatMap {
             CephRelease(name: $0) ?? UInt8($0).map(CephRelease.init(rawValue:))
         }
-        return max(release ?? .pacific, .pacific)
+        return max(stored ?? .pacific, .pacific)
     }
 
     /// The engine that `kv_backend` names. If that file is missing or corrupt, the engine is detected from the database's

@@ -157,16 +157,16 @@ package struct StoredMonMap: Sendable {
     /// Returns a transaction that replaces this map, like `ceph-mon --inject-monmap`.
     package func replacement(by new: MonMap) -> StoreTransaction {
         var transaction = StoreTransaction()
-        let level = max(new.minMonRelease, .pacific)
+        let release = max(new.minMonRelease, .pacific)
         guard let version else {
-            transaction.put(.initialMonMap, new.encoded(level: level))
+            transaction.put(.initialMonMap, new.encoded(level: release))
             return transaction
         }
         var new = new
         new.epoch = UInt32(clamping: version &+ 1)
         let latest = LatestMonMap(version: version &+ 1, map: new)
-        transaction.put(StorePrefix.monMap, version &+ 1, new.encoded(level: level))
-        transaction.put(StorePrefix.monMap, "latest", latest.encoded(level: level))
+        transaction.put(StorePrefix.monMap, version &+ 1, new.encoded(level: release))
+        transaction.put(StorePrefix.monMap, "latest", latest.encoded(level: release))
         transaction.put(.lastCommitted(StorePrefix.monMap), version: version &+ 1)
         return transaction
     }

@@ -22,7 +22,7 @@ package struct StoreChecker {
     var list = FindingList()
     var scan = StoreScan()
     /// The release whose encodings the cluster's monitors write.
-    private(set) var level: CephRelease = .pacific
+    private(set) var release: CephRelease = .pacific
 
     /// Loads a store as a monitor does at startup, and throws if the monitor would fail.
     package typealias Start = (any KeyValueReader) throws -> Void
@@ -81,14 +81,14 @@ package struct StoreChecker {
                 list.add(newer)
                 return try verifyChecksums()
             }
-            let release = try reader.minMonRelease()
-            level = max(.pacific, release)
-            for finding in files?.findings(release: release) ?? [] { list.add(finding) }
+            let storedRelease = try reader.minMonRelease()
+            release = max(.pacific, storedRelease)
+            for finding in files?.findings(release: storedRelease) ?? [] { list.add(finding) }
             try scanValues()
             let replay = try checkPaxos()
             try checkMonitor()
             try checkRepairDoubts()
-            try checkRequiredServices(release)
+            try checkRequiredServices(storedRelease)
             for service in scan.services { try checkService(service, replay) }
             try checkOSDMaps()
             try checkLogSummaries()

@@ -43,7 +43,7 @@ package struct StoreRebuild: Sendable {
 
     /// The keyring as one version of the auth service.
     private func auth(_ keyring: KeyRing, in store: some KeyValueReader) throws -> StoreTransaction {
-        let changes = keyring.keys.map { AuthMonitorIncremental(.add($0.key, $0.value), level: .pacific) }
+        let changes = keyring.keys.map { AuthMonitorIncremental(.add($0.key, $0.value), release: .pacific) }
         let version = (try store.version(.lastCommitted(StorePrefix.auth)) ?? 0) + 1
         var transaction = StoreTransaction()
         transaction.put(StorePrefix.auth, version, CephEncoder.encode(AuthVersion(changes)))

@@ -132,7 +132,7 @@ extension StoreChecker {
         switch record {
         case let map as OSDMap: map.encodedWithCRC(features: map.encodingFeatures).bytes
         case let change as OSDMap.Incremental: change.encodedWithCRC(features: change.encodeFeatures).bytes
-        default: record.encoded(level: level)
+        default: record.encoded(level: release)
         }
     }
 
@@ -169,7 +169,7 @@ extension StoreChecker {
         for (prefix, found) in scan.rewritten.sorted(by: { $0.key < $1.key }) {
             list.add(
                 .info, found.first,
-                "is not in the encoding of Ceph \(level.rawValue).2"
+                "is not in the encoding of Ceph \(release.rawValue).2"
                     + andOthers(found.count, " in \(prefix)"))
         }
     }

@@ -53,7 +53,7 @@ extension StoreChecker {
                 table = stored.map { (version, $0) }
                 continue
             }
-            if let stored, stored.encoded(level: level) != made.encoded(level: level) {
+            if let stored, stored.encoded(level: release) != made.encoded(level: release) {
                 list.add(
                     .warning, "auth/full_\(version)",
                     "does not match the previous auth database with the incrementals applied",

@@ -5,7 +5,7 @@ import Testing
 
 @Suite(.tier(.slow)) struct UpgradeTests {
     @Test func `a cluster's release follows an upgrade, whichever program leads`() throws {
-        var levels: Set<String> = []
+        var releases: Set<String> = []
         for seed: UInt64 in 1...12 {
             let plan = SimulationPlan(seed: seed, monitors: 3, seconds: 60, kinds: [.upgrade])
             let simulation = try Simulation(plan)
@@ -13,8 +13,8 @@ import Testing
             #expect(
                 violation == nil, "`monsim replay \(seed) --seconds 60 --monitors 3 --faults upgrade --trace`"
             )
-            levels.insert(simulation.level.name)
+            releases.insert(simulation.release.name)
         }
-        #expect(levels.count > 2, "\(levels)")
+        #expect(releases.count > 2, "\(releases)")
     }
 }

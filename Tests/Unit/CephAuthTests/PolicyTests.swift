@@ -131,7 +131,7 @@ struct PolicyTests {
         policy = AuthPolicy(options: options)
         #expect(policy.clusterMethods == [.none] && policy.serviceMethods == [.none])
         // Monitors of 20.2 ignore this option, and still require keys.
-        options.level = .tentacle
+        options.release = .tentacle
         policy = AuthPolicy(options: options)
         #expect(policy.clusterMethods == [.cephx] && policy.serviceMethods == [.cephx])
     }

@@ -7,26 +7,26 @@ import Testing
 /// A Ceph program: the installed one (16.2), or another release's in the Debian root that `CEPH_REEF_ROOT` or
 /// `CEPH_TENTACLE_ROOT` names.
 struct CephTool: Sendable, CustomStringConvertible {
-    let level: CephRelease
+    let release: CephRelease
     private let name: String
     /// The command that runs the program, without its arguments.
     private let command: [String]
 
-    var description: String { "\(name) of \(level)" }
+    var description: String { "\(name) of \(release)" }
 
     /// The available releases of a program.
     static func all(named name: String) -> [CephTool] {
         let environment = ProcessInfo.processInfo.environment
         let installed = (environment["PATH"] ?? "").split(separator: ":").map { "\($0)/\(name)" }
             .first { FileManager.default.isExecutableFile(atPath: $0) }
-        var tools = installed.map { [CephTool(level: .pacific, name: name, command: [$0])] } ?? []
-        for (variable, level) in [("CEPH_REEF_ROOT", CephRelease.reef), ("CEPH_TENTACLE_ROOT", .tentacle)] {
+        var tools = installed.map { [CephTool(release: .pacific, name: name, command: [$0])] } ?? []
+        for (variable, release) in [("CEPH_REEF_ROOT", CephRelease.reef), ("CEPH_TENTACLE_ROOT", .tentacle)] {
             guard let root = environment[variable] else { continue }
             // Using the root's own loader and libraries avoids the need for chroot.
             let libraries = "\(root)/usr/lib/x86_64-linux-gnu"
             tools.append(
                 CephTool(
-                    level: level, name: name,
+                    release: release, name: name,
                     command: [
                         "\(libraries)/ld-linux-x86-64.so.2", "--library-path",
                         "\(libraries)/ceph:\(libraries)", "\(root)/usr/bin/\(name)",
@@ -90,5 +90,5 @@ struct ToolDirectory {
 enum CrushTool {
     static let all = CephTool.all(named: "crushtool")
     /// The crushtool of 16.2.
-    static let installed = all.first { $0.level == .pacific }
+    static let installed = all.first { $0.release == .pacific }
 }

@@ -9,7 +9,7 @@ struct CorpusExceptions {
     var notReencoded: [String: String] = [:]
     /// By `VERSION/TYPE`: objects that an early build wrote in the previous release's encoding, with the
     /// reason.
-    var earlier: [String: (level: CephRelease, reason: String)] = [:]
+    var earlier: [String: (release: CephRelease, reason: String)] = [:]
     /// By type: a substring of a difference, and the reason why 16.2 differs there from 14.2, which made the
     /// dumps.
     var renamed: [String: [String: String]] = [:]

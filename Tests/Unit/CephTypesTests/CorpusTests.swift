@@ -9,7 +9,7 @@ import Testing
 @Suite(.enabled(if: Corpus.isPresent, "CEPH_OBJECT_CORPUS is not set"))
 struct CorpusTests {
     /// The versions whose bytes this library writes, and the release of each.
-    static let written: [(version: String, level: CephRelease)] = [
+    static let written: [(version: String, release: CephRelease)] = [
         ("16.2.0-90-g50f1821b4c", .pacific), ("18.2.0", .reef), ("19.2.0-404-g78ddc7f9027", .squid),
         ("20.3.0-4314-g034eb49a9ce", .tentacle),
     ]
@@ -60,13 +60,13 @@ struct CorpusTests {
     @Test("Objects of 16.2 and later re-encode to the same bytes", arguments: writtenTypes)
     func reencodes(_ name: String) throws {
         let type = try record(name)
-        for (version, level) in Self.written {
+        for (version, release) in Self.written {
             for object in try Corpus.objects(of: name, version: version)
             where CorpusExceptions.undecodable[object.key] == nil
                 && CorpusExceptions.notReencoded[object.key] == nil
             {
                 let earlier = CorpusExceptions.earlier["\(object.version)/\(name)"]
-                let again = try type.decode(from: object.bytes).encoded(level: earlier?.level ?? level)
+                let again = try type.decode(from: object.bytes).encoded(level: earlier?.release ?? release)
                 #expect(again == object.bytes, "\(object.key)")
             }
         }

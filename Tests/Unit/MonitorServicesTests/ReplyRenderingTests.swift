@@ -48,7 +48,7 @@ import Testing
     }
 
     private func json(_ body: (inout CephFormatter) -> Void) -> String {
-        var formatter = CephFormatter(.json, level: .pacific)
+        var formatter = CephFormatter(.json, release: .pacific)
         formatter.object("all") { body(&$0) }
         return formatter.text
     }
@@ -81,7 +81,7 @@ import Testing
 
     @Test func `a document in XML has all of its parts`() {
         let parts: [DocumentPart] = [.small { $0.int("a", 1) }, .large { $0.int("b", 2) }]
-        let write = parts.writer(named: "report", ReplyFormat(style: .xml, level: .pacific))
+        let write = parts.writer(named: "report", ReplyFormat(style: .xml, release: .pacific))
         #expect(String(buffer: write()) == "<report><a>1</a><b>2</b></report>")
     }
 

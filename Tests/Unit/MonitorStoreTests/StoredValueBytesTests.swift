@@ -27,7 +27,7 @@ private let storeDirectories: [String] = {
         let release = directory.minMonRelease.flatMap { name in
             CephRelease(name: name) ?? UInt8(name).map(CephRelease.init(rawValue:))
         }
-        var check = ValueCheck(level: release ?? .pacific)
+        var check = ValueCheck(release: release ?? .pacific)
         try store.forEach { prefix, key, value in
             check.value(
                 ByteBuffer(bytes: value), prefix: String(cephBytes: prefix), key: String(cephBytes: key))
@@ -39,7 +39,7 @@ private let storeDirectories: [String] = {
     @Test("14.2's values re-encode to the same bytes")
     func nautilus() throws {
         let root = "\(Fixtures.directory)/nautilus"
-        var check = ValueCheck(level: .nautilus)
+        var check = ValueCheck(release: .nautilus)
         for name in try FileManager.default.subpathsOfDirectory(atPath: root).sorted() {
             let parts = name.split(separator: "/").map(String.init)
             guard parts.count == 2 else { continue }
@@ -53,10 +53,10 @@ private let storeDirectories: [String] = {
 /// Compares values with what their records encode to, and counts them by prefix.
 private struct ValueCheck {
     /// The release whose monitors wrote the values.
-    let level: CephRelease
+    let release: CephRelease
     var compared: [String: Int] = [:]
 
-    init(level: CephRelease) { self.level = level }
+    init(release: CephRelease) { self.release = release }
 
     /// - Parameter outer: the Paxos transaction that contains the value, for failure messages.
     mutating func value(_ bytes: ByteBuffer, prefix: String, key: String, within outer: String = "") {
@@ -81,7 +81,7 @@ private struct ValueCheck {
             for case .put(let inner, let value) in transaction.operations {
                 self.value(value, prefix: inner.prefix, key: inner.key, within: "paxos/\(key): ")
             }
-            return transaction.encoded(level: level)
+            return transaction.encoded(level: release)
         }
         let record = try StoredValues.decode(bytes, prefix: prefix, key: key)
         // Every value that contains an OSD map is encoded with the same features.
@@ -89,7 +89,7 @@ private struct ValueCheck {
         if let change = record as? OSDMap.Incremental {
             return change.encodedWithCRC(features: change.encodeFeatures).bytes
         }
-        return record?.encoded(level: level)
+        return record?.encoded(level: release)
     }
 
     private func difference(_ actual: ByteBuffer, from expected: ByteBuffer) -> String {

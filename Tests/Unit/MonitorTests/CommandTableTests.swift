@@ -24,14 +24,14 @@ import Testing
         (CephRelease.pacific, "descriptions.json"), (.reef, "descriptions-reef.json"),
         (.tentacle, "descriptions-tentacle.json"),
     ])
-    func `get_command_descriptions equals Ceph's except for the help`(level: CephRelease, file: String)
+    func `get_command_descriptions equals Ceph's except for the help`(release: CephRelease, file: String)
         throws
     {
         let text = String(decoding: try Fixtures.data("commands/\(file)"), as: UTF8.self)
         let real = descriptions(text)
         #expect(real.count > 340)
-        var formatter = CephFormatter(.json, level: level)
-        CommandRegistry.ofMonitor[level].dump(to: &formatter, with: CommandTable.ofManagers[level])
+        var formatter = CephFormatter(.json, release: release)
+        CommandRegistry.ofMonitor[release].dump(to: &formatter, with: CommandTable.ofManagers[release])
         let own = descriptions(formatter.text.replacing(/"help":"[^"]*"/, with: #""help":"""#))
         for (own, wanted) in zip(own, real) where own != wanted {
             Issue.record("\(own) is not \(wanted)")
@@ -42,8 +42,8 @@ import Testing
 
     /// `ceph -h` omits commands without help.
     @Test(arguments: [CephRelease.pacific, .quincy, .reef, .squid, .tentacle])
-    func `every command has one line of help`(level: CephRelease) {
-        let commands = CommandTable.all[level]
+    func `every command has one line of help`(release: CephRelease) {
+        let commands = CommandTable.all[release]
         #expect(commands.count > 340)
         #expect(commands.filter { !(10...100).contains($0.help.count) }.map(\.signature) == [])
     }
@@ -51,7 +51,7 @@ import Testing
     /// `ceph` of 16.2 fails on any unknown field in the descriptions, whichever command its user typed.
     @Test func `Older clients get command descriptions with only the fields that they know`() {
         func text(_ peer: CephFeatures) -> String {
-            var formatter = CephFormatter(.json, level: .tentacle)
+            var formatter = CephFormatter(.json, release: .tentacle)
             CommandRegistry.ofMonitor[.tentacle].dump(to: &formatter, with: [], for: peer)
             return formatter.text
         }

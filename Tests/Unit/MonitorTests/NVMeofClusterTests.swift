@@ -195,7 +195,7 @@ import Testing
         map.groups[PlayedGateway.key]?.gateways["a"]?.administration.location = "west"
         for (isRecovering, state) in [(false, "Disaster"), (true, "Disaster-cleanup")] {
             map.disasters[PlayedGateway.key] = ["west": isRecovering]
-            var formatter = CephFormatter(.json, level: .tentacle)
+            var formatter = CephFormatter(.json, release: .tentacle)
             formatter.object("common") { map.dump(PlayedGateway.key, rebalanced: nil, to: &$0) }
             #expect(formatter.text.contains(#""disaster state":"\#(state)""#))
         }

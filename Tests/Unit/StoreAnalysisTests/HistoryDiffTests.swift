@@ -12,7 +12,7 @@ import Testing
     }
 
     private func tree(_ body: @escaping @Sendable (inout CephFormatter) -> Void) -> ValueTree {
-        ValueTree(of: Sample(body: body), level: .pacific)
+        ValueTree(of: Sample(body: body), release: .pacific)
     }
 
     private func list(_ items: [(Int, String, Int)]) -> ValueTree {
@@ -61,7 +61,7 @@ import Testing
     @Test func `A tree dumps like the value that it was built from`() throws {
         let map = try OSDMapStory().map
         var formatter = CephFormatter(.json)
-        ValueTree(of: map, level: .pacific).dump("", to: &formatter)
+        ValueTree(of: map, release: .pacific).dump("", to: &formatter)
         #expect(formatter.text == CephFormatter.format(map, as: .json))
     }
 
@@ -84,8 +84,8 @@ import Testing
         try story.store.commit(("osdmap", "full_2", second.encoded()), inPaxos: false)
         #expect(try versions.osdMap(3).encoded() == story.map.encoded())
         let differences = ValueDifference.all(
-            from: ValueTree(of: try versions.osdMap(2), level: .pacific),
-            to: ValueTree(of: try versions.osdMap(3), level: .pacific))
+            from: ValueTree(of: try versions.osdMap(2), release: .pacific),
+            to: ValueTree(of: try versions.osdMap(3), release: .pacific))
         #expect(differences.map(\.description).contains("osds[1].up: 1 → 0"))
     }
 

@@ -98,7 +98,7 @@ import Testing
             guard let old = try? versions.map(name, version: 1), let new = try? versions.map(name, version: 3)
             else { continue }
             _ = ValueDifference.all(
-                from: ValueTree(of: old, level: .pacific), to: ValueTree(of: new, level: .pacific))
+                from: ValueTree(of: old, release: .pacific), to: ValueTree(of: new, release: .pacific))
         }
     }
 

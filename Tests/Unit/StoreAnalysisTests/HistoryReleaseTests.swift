@@ -17,14 +17,15 @@ import Testing
         let store = HistoryStore()
         for version: UInt64 in [1, 3, 5] {
             try store.commit(
-                "nvmeofgw", version, try tentacle("nvmeofgw/\(version)", as: NVMeofMap.self), level: .tentacle
+                "nvmeofgw", version, try tentacle("nvmeofgw/\(version)", as: NVMeofMap.self),
+                release: .tentacle
             )
         }
         var map: NVMeofMap = try tentacle("nvmeofgw/5")
         map.epoch = 6
         map.groups[Pair("gw", "group1")]?.gateways["gw2"] = nil
         map.groups[Pair("gw", "group1")]?.gateways["gw1"]?.administration.location = "paris"
-        try store.commit("nvmeofgw", 6, map, level: .tentacle)
+        try store.commit("nvmeofgw", 6, map, release: .tentacle)
         let place = "in group 'group1' of pool 'gw'"
         #expect(
             try store.lines("nvmeofgw") == [
@@ -38,11 +39,11 @@ import Testing
     @Test func `A changed cipher is reported`() throws {
         let store = HistoryStore()
         var map: MonMap = try tentacle("monmap/1")
-        try store.commit("monmap", 1, map, level: .tentacle)
+        try store.commit("monmap", 1, map, release: .tentacle)
         map.epoch = 2
         map.ciphers.preferred = .aes
         map.ciphers.allowed = [.aes, .aes256k]
-        try store.commit("monmap", 2, map, level: .tentacle)
+        try store.commit("monmap", 2, map, release: .tentacle)
         #expect(
             try store.lines("monmap").last
                 == "monmap 2: auth_allowed_ciphers aes256k → aes, aes256k; auth_preferred_cipher aes256k → aes"

@@ -130,22 +130,22 @@ import Testing
             CryptoKey(kind: .aes, created: HistoryStore.time(6), secret: Array(repeating: 66, count: 16)))
         try commit(.globalID(max: 4096))
         try commit(
-            .init(.add(name, EntityAuth(key: key, capTexts: [("mon", "profile rbd")])), level: .pacific))
+            .init(.add(name, EntityAuth(key: key, capTexts: [("mon", "profile rbd")])), release: .pacific))
         try commit(
             .init(
                 .add(name, EntityAuth(key: key, capTexts: [("mgr", "allow r"), ("mon", "allow r")])),
-                level: .pacific))
+                release: .pacific))
         try commit(
             .init(
                 .add(name, EntityAuth(key: other, capTexts: [("mgr", "allow r"), ("mon", "allow r")])),
-                level: .pacific))
+                release: .pacific))
         var rotating = RotatingSecrets()
         rotating.add(ExpiringCryptoKey(key: key))
         let update = KeyServerData.RotatingUpdate(version: 1, secrets: [EntityType.osd.rawValue: rotating])
-        try commit(.init(.setRotating(CephEncoder.encode(update)), level: .pacific))
+        try commit(.init(.setRotating(CephEncoder.encode(update)), release: .pacific))
         try store.commit(("auth", "6", ByteBuffer(bytes: [1, 9])))
         version = 6
-        try commit(.init(.remove(name, EntityAuth()), level: .pacific))
+        try commit(.init(.remove(name, EntityAuth()), release: .pacific))
         let lines = try store.lines("auth")
         #expect(
             lines.filter { !$0.hasPrefix("auth 6") } == [

@@ -34,9 +34,9 @@ final class HistoryStore {
     }
 
     func commit(
-        _ service: String, _ version: UInt64, _ value: some CephEncodable, level: CephRelease = .pacific
+        _ service: String, _ version: UInt64, _ value: some CephEncodable, release: CephRelease = .pacific
     ) throws {
-        try commit((service, "\(version)", CephEncoder.encode(value, level: level)))
+        try commit((service, "\(version)", CephEncoder.encode(value, level: release)))
     }
 
     /// The lines of some services without their times.

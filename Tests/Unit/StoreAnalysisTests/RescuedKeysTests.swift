@@ -28,7 +28,7 @@ import Testing
         for key in try newer.store.keys(of: "auth") { newer.erase("auth", key) }
         let name = AuthEntityName(.client, "later")
         var change = StoreTransaction()
-        let added = AuthVersion([AuthMonitorIncremental(.add(name, EntityAuth()), level: .pacific)])
+        let added = AuthVersion([AuthMonitorIncremental(.add(name, EntityAuth()), release: .pacific)])
         change.put("auth", last + 5, added.encoded())
         try newer.store.apply(change)
         var inputs = Rescue.Inputs()

@@ -15,9 +15,9 @@ public enum AuthMonitorIncremental: Hashable, Sendable {
     public static let cephx: UInt32 = 2
 
     /// Creates an incremental that changes the cephx keys.
-    /// - Parameter level: the cluster's release, which determines how the change is encoded.
-    public init(_ change: KeyServerData.Incremental, level: CephRelease) {
-        self = .authData(type: Self.cephx, data: change.encoded(level: level))
+    /// - Parameter release: the cluster's release, which determines how the change is encoded.
+    public init(_ change: KeyServerData.Incremental, release: CephRelease) {
+        self = .authData(type: Self.cephx, data: change.encoded(level: release))
     }
 }
 

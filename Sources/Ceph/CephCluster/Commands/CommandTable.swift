@@ -23,14 +23,14 @@ import CephEncoding
 /// because `ceph -h` omits commands without help.
 public enum CommandTable {
     /// All commands of a release, starting with the manager's.
-    public static let all = PerRelease { level in
+    public static let all = PerRelease { release in
         tables.flatMap {
-            parse($0, at: level)
+            parse($0, at: release)
         }
     }
 
     /// The commands that every manager has. They are used until a manager reports its own list.
-    public static let ofManagers = PerRelease { level in parse(managers, at: level) }
+    public static let ofManagers = PerRelease { release in parse(managers, at: release) }
 
     private static let tables = [
         managers, cluster, fileSystems, monitorMap, placement, osds, settings, tellCommands,
@@ -51,8 +51,8 @@ public enum CommandTable {
         return checks
     }()
 
-    private static func parse(_ text: String, at level: CephRelease) -> [CommandDescription] {
+    private static func parse(_ text: String, at release: CephRelease) -> [CommandDescription] {
         var text = text
-        return text.withUTF8 { CommandTableParser(level: level).commands(in: $0[...]) }
+        return text.withUTF8 { CommandTableParser(release: release).commands(in: $0[...]) }
     }
 }

@@ -5,7 +5,7 @@ import CephEncoding
 struct CommandTableParser {
     typealias Text = Slice<UnsafeBufferPointer<UInt8>>
 
-    let level: CephRelease
+    let release: CephRelease
 
     func commands(in table: Text) -> [CommandDescription] {
         var commands: [CommandDescription] = []
@@ -97,7 +97,7 @@ struct CommandTableParser {
     private func takeReleases(_ word: inout Text) -> Bool {
         guard word.first == UInt8(ascii: "+") || word.first == UInt8(ascii: "-") else { return true }
         var rest = word.string[...]
-        let exists = rest.takeReleases(at: level)
+        let exists = rest.takeReleases(at: release)
         word = word.suffix(rest.utf8.count)
         return exists
     }

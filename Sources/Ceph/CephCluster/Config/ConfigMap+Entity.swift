@@ -60,10 +60,10 @@ extension ConfigMap {
     }
 
     /// The plain output of `config dump`. Up to release 17 the sections are indented.
-    public func plain(at level: CephRelease) -> String {
+    public func plain(at release: CephRelease) -> String {
         var table = TextTable(headings: Self.headings)
         for (name, section) in sections {
-            let indent = level >= .reef || name == "global" ? "" : name.contains(".") ? "    " : "  "
+            let indent = release >= .reef || name == "global" ? "" : name.contains(".") ? "    " : "  "
             for option in section.options { table.row(Self.row(indent + name, option)) }
         }
         return table.description

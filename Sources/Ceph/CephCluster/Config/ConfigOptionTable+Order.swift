@@ -3,14 +3,14 @@ import CephEncoding
 extension ConfigOptionTable {
     /// The names in the order of `config ls`: declaration order up to release 17, and with the ``moved``
     /// options repositioned since 18.
-    static func ordered(_ names: [String], at level: CephRelease) -> [String] {
-        guard level >= .reef else { return names }
+    static func ordered(_ names: [String], at release: CephRelease) -> [String] {
+        guard release >= .reef else { return names }
         var followers: [Substring: [Substring]] = [:]
         var isMoved: Set<Substring> = []
         for line in moved.split(separator: "\n") {
             var words = line.split(separator: " ")[...]
             if words.first?.hasPrefix("-") == true {
-                guard var release = words.popFirst(), release.takeReleases(at: level) else { continue }
+                guard var word = words.popFirst(), word.takeReleases(at: release) else { continue }
             }
             guard let place = words.popFirst() else { continue }
             isMoved.formUnion(words)

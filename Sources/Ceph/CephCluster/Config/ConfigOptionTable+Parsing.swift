@@ -16,7 +16,7 @@ import CephEncoding
 /// marks of the same kind. A mark without a value clears that kind, except that `|` alone allows the empty
 /// string. A description that is only `-` clears the description.
 extension ConfigOptionTable {
-    static func parse(_ text: String, at level: CephRelease) -> [ConfigOption] {
+    static func parse(_ text: String, at release: CephRelease) -> [ConfigOption] {
         var options: [ConfigOption] = []
         // Whether the current option exists in this release, and whether the current lines apply to it.
         var exists = false
@@ -33,18 +33,18 @@ extension ConfigOptionTable {
                     options[last].summary = words
                 }
             } else if line.hasPrefix("+") {
-                var release = line.prefix { $0 != " " }
-                let marks = line[release.endIndex...].dropFirst()
-                counts = release.takeReleases(at: level) && exists
+                var releases = line.prefix { $0 != " " }
+                let marks = line[releases.endIndex...].dropFirst()
+                counts = releases.takeReleases(at: release) && exists
                 if counts, !change(&options[options.endIndex - 1], marks) {
                     preconditionFailure("invalid change in the option table: \(line)")
                 }
             } else {
-                let option = declaration(line, at: level)
+                let option = declaration(line, at: release)
                 exists = option != nil
                 counts = exists
                 if var option {
-                    option.release = level
+                    option.release = release
                     options.append(option)
                 }
             }
@@ -54,16 +54,16 @@ extension ConfigOptionTable {
 
     /// Parses a declaration line.
     /// - Returns: nil if the release does not have the option.
-    private static func declaration(_ line: Substring, at level: CephRelease) -> ConfigOption? {
+    private static func declaration(_ line: Substring, at release: CephRelease) -> ConfigOption? {
         let words = line.split(separator: " ", maxSplits: 3)
         guard words.count >= 3, let type = ConfigOption.ValueType(rawValue: String(words[1])),
             let importance = ConfigOption.Level(rawValue: String(words[2]))
         else { preconditionFailure("invalid declaration in the option table: \(line)") }
         var rest = words.count > 3 ? words[3] : ""
         while rest.hasPrefix("+") || rest.hasPrefix("-") {
-            var release = rest.prefix { $0 != " " }
-            rest = rest[release.endIndex...].dropFirst()
-            guard release.takeReleases(at: level) else { return nil }
+            var releases = rest.prefix { $0 != " " }
+            rest = rest[releases.endIndex...].dropFirst()
+            guard releases.takeReleases(at: release) else { return nil }
         }
         var option = ConfigOption(String(words[0]), type: type, level: importance)
         option.check = checks[option.name] ?? .none
@@ -153,23 +153,23 @@ extension ConfigOptionTable {
     ]
 
     /// The `debug_*` options, which set each subsystem's log level and in-memory level (src/common/subsys.h).
-    static func debugOptions(at level: CephRelease) -> [ConfigOption] {
-        debugEntries.compactMap { debugOption($0, at: level) }
+    static func debugOptions(at release: CephRelease) -> [ConfigOption] {
+        debugEntries.compactMap { debugOption($0, at: release) }
     }
 
-    static func debugOption(named name: String, at level: CephRelease) -> ConfigOption? {
+    static func debugOption(named name: String, at release: CephRelease) -> ConfigOption? {
         guard name.hasPrefix("debug_") else { return nil }
         let subsystem = name.utf8.dropFirst("debug_".utf8.count)
         // An entry ends with its subsystem and its levels.
         let entry = debugEntries.first {
             $0.utf8.split(separator: UInt8(ascii: ":")).dropLast().last?.elementsEqual(subsystem) == true
         }
-        return entry.flatMap { debugOption($0, at: level) }
+        return entry.flatMap { debugOption($0, at: release) }
     }
 
-    private static func debugOption(_ entry: Substring, at level: CephRelease) -> ConfigOption? {
+    private static func debugOption(_ entry: Substring, at release: CephRelease) -> ConfigOption? {
         var entry = entry
-        guard entry.takeReleases(at: level) else { return nil }
+        guard entry.takeReleases(at: release) else { return nil }
         let part = entry.prefix { $0 != ":" }
         var option = ConfigOption("debug_\(part)", type: .str, level: .advanced)
         option.flags = .runtime

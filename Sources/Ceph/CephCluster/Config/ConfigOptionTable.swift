@@ -9,33 +9,33 @@ import Synchronization
 public final class ConfigOptionTable: Sendable {
     private static let releases = PerRelease { ConfigOptionTable($0) }
 
-    public static func at(_ level: CephRelease) -> ConfigOptionTable { releases[level] }
+    public static func at(_ release: CephRelease) -> ConfigOptionTable { releases[release] }
 
     private struct Cache {
         var byName: [String: ConfigOption] = [:]
         var sorted: [ConfigOption]?
     }
 
-    private let level: CephRelease
+    private let release: CephRelease
     private let cache = Mutex(Cache())
 
-    private init(_ level: CephRelease) { self.level = level }
+    private init(_ release: CephRelease) { self.release = release }
 
     /// All options sorted by name, including the `debug_*` options that `config ls` leaves out.
     public var sorted: [ConfigOption] {
         if let sorted = cache.withLock({ $0.sorted }) { return sorted }
-        let sorted = (declared + Self.debugOptions(at: level)).sorted { String.precedes($0.name, $1.name) }
+        let sorted = (declared + Self.debugOptions(at: release)).sorted { String.precedes($0.name, $1.name) }
         cache.withLock { $0.sorted = sorted }
         return sorted
     }
 
     /// The names of `config ls`, in its order.
-    public var listedNames: [String] { Self.ordered(declared.map(\.name), at: level) }
+    public var listedNames: [String] { Self.ordered(declared.map(\.name), at: release) }
 
     /// The string options that have a check of their own, which may normalize their defaults.
     var checked: [ConfigOption] { Self.checks.keys.compactMap(option(named:)).filter { $0.type == .str } }
 
-    private var declared: [ConfigOption] { OptionDeclarations.all.flatMap { Self.parse($0, at: level) } }
+    private var declared: [ConfigOption] { OptionDeclarations.all.flatMap { Self.parse($0, at: release) } }
 
     /// An option's definition; nil if this release does not have it.
     @Sendable
@@ -49,9 +49,9 @@ public final class ConfigOptionTable: Sendable {
     }
 
     private func parseOption(named name: String) -> ConfigOption? {
-        if let lines = Self.index.lines(of: name) { return Self.parse(lines, at: level).first }
+        if let lines = Self.index.lines(of: name) { return Self.parse(lines, at: release).first }
         if let lines = Self.own.lines(of: name) { return Self.parse(lines, at: .pacific).first }
-        return Self.debugOption(named: name, at: level)
+        return Self.debugOption(named: name, at: release)
     }
 
     /// An option's definition in any release, trying the oldest first, because options are set before the

@@ -47,7 +47,7 @@ public struct MonitorOptions: Sendable {
 
     public var identity: Identity
     /// The cluster's release, which determines the defaults.
-    public var level = CephRelease.pacific { didSet { table = .at(level) } }
+    public var release = CephRelease.pacific { didSet { table = .at(release) } }
     public private(set) var table = ConfigOptionTable.at(.pacific)
     /// Whether the daemon defaults apply.
     public let isDaemon: Bool

@@ -11,8 +11,8 @@ public struct FSFeatures: Hashable, Sendable {
     }
 
     /// The names by bit, as a release knows them (`ceph fs feature ls`).
-    public static func names(at level: CephRelease) -> ArraySlice<String> {
-        allNames.prefix(level >= .tentacle ? 24 : level >= .reef ? 22 : 19)
+    public static func names(at release: CephRelease) -> ArraySlice<String> {
+        allNames.prefix(release >= .tentacle ? 24 : release >= .reef ? 22 : 19)
     }
 
     /// The feature names as of 20.2.
@@ -25,8 +25,8 @@ public struct FSFeatures: Hashable, Sendable {
     ]
 
     /// The bit of the feature with this name; nil for unknown and reserved names.
-    public static func bit(named name: some StringProtocol, at level: CephRelease) -> Int? {
-        name == "reserved" ? nil : names(at: level).firstIndex { $0 == name }
+    public static func bit(named name: some StringProtocol, at release: CephRelease) -> Int? {
+        name == "reserved" ? nil : names(at: release).firstIndex { $0 == name }
     }
 
     /// The features that a `min_compat_client` release implied before features were listed individually.

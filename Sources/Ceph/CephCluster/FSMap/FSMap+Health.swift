@@ -6,12 +6,12 @@ import CephEncoding
 extension FSMap {
     /// The checks of all file systems, and those that MDS daemons report.
     /// - Parameter health: the last health report of each MDS, by global id. Daemons without a report are skipped.
-    /// - Parameter level: the cluster's release, which determines how metrics are numbered.
+    /// - Parameter release: the cluster's release, which determines how metrics are numbered.
     public func healthChecks(
-        withHealth health: CephMap<UInt64, MDSHealth> = [:], at level: CephRelease
+        withHealth health: CephMap<UInt64, MDSHealth> = [:], at release: CephRelease
     ) -> HealthCheckMap {
         var checks = HealthCheckMap()
-        for (gid, info) in allInfo { health[gid]?.addChecks(of: info, at: level, to: &checks) }
+        for (gid, info) in allInfo { health[gid]?.addChecks(of: info, at: release, to: &checks) }
         for filesystem in filesystems.values {
             addFailedRanks(of: filesystem, to: &checks)
             checks.merge(filesystem.mdsMap.healthChecks)
@@ -83,13 +83,13 @@ extension MDSMap {
 extension MDSHealth {
     /// Adds each health metric of an MDS to its check.
     fileprivate func addChecks(
-        of info: MDSInfo, at level: CephRelease, to checks: inout HealthCheckMap
+        of info: MDSInfo, at release: CephRelease, to checks: inout HealthCheckMap
     ) {
-        for metric in metrics where !metric.isDummy(at: level) {
+        for metric in metrics where !metric.isDummy(at: release) {
             let metadata = metric.metadata.map { "\($0.key): \($0.value)" }.joined(separator: ", ")
             let detail = "mds.\(info.name)(mds.\(info.rank)): \(metric.message)"
             checks.add(
-                metric.code(at: level), metric.severity, metric.summary(at: level), count: 1,
+                metric.code(at: release), metric.severity, metric.summary(at: release), count: 1,
                 detail: [metadata.isEmpty ? detail : "\(detail) \(metadata)"])
         }
     }

@@ -72,16 +72,16 @@ extension MDSInfo {
 
 extension FSMap {
     /// The output of `ceph fs dump` in the given release.
-    public func text(at level: CephRelease) -> String {
+    public func text(at release: CephRelease) -> String {
         func flag(_ value: Bool) -> String { value ? "1" : "0" }
         var text = "e\(epoch)\n"
-        if level >= .squid { text += "btime \(born.clockDescription)\n" }
+        if release >= .squid { text += "btime \(born.clockDescription)\n" }
         text +=
             "enable_multiple, ever_enabled_multiple: \(flag(enableMultiple)),\(flag(everEnabledMultiple))\n"
         text += "default compat: \(defaultCompat)\n"
         text += "legacy client fscid: \(legacyClientFSCID)\n \n"
         if filesystems.isEmpty { text += "No filesystems configured\n" }
-        for filesystem in filesystems.values { text += "\(filesystem.text(at: level)) \n \n" }
+        for filesystem in filesystems.values { text += "\(filesystem.text(at: release)) \n \n" }
         if !standbyDaemons.isEmpty { text += "Standby daemons:\n \n" }
         for info in standbyDaemons.values { text += "\(info)\n" }
         return text

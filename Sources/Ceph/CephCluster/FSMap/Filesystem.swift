@@ -52,8 +52,8 @@ extension Filesystem: CephRecord, TailKeeping {
 
 extension Filesystem {
     /// The output of `ceph fs get` in the given release.
-    public func text(at level: CephRelease) -> String {
-        "Filesystem '\(mdsMap.fsName)' (\(fscid))\n\(mdsMap.text(at: level))"
+    public func text(at release: CephRelease) -> String {
+        "Filesystem '\(mdsMap.fsName)' (\(fscid))\n\(mdsMap.text(at: release))"
             + (mirrorInfo.isMirrored ? "\(mirrorInfo)\n" : "")
     }
 }

@@ -33,9 +33,9 @@ extension CompatSet {
     ])
 
     /// The features that a new file system requires in a cluster created at this release.
-    public static func mdsDefault(at level: CephRelease) -> CompatSet {
+    public static func mdsDefault(at release: CephRelease) -> CompatSet {
         var set = mdsDefault
-        guard level >= .squid else { return set }
+        guard release >= .squid else { return set }
         set.incompat.insert(.mdsMinorLogSegments)
         set.incompat.insert(.mdsQuiesceSubvolumes)
         return set

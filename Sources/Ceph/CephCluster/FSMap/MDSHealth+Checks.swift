@@ -48,21 +48,21 @@ extension MDSHealth.Metric {
     /// next release.
     private static let dummy: Kind = ("MDS_DUMMY", "???")
 
-    private func kind(at level: CephRelease) -> Kind {
+    private func kind(at release: CephRelease) -> Kind {
         var kinds = Self.kinds
-        if level >= .reef { kinds += Self.kindsSinceReef }
-        if level >= .tentacle { kinds += Self.kindsSinceTentacle }
+        if release >= .reef { kinds += Self.kindsSinceReef }
+        if release >= .tentacle { kinds += Self.kindsSinceTentacle }
         kinds.append(Self.dummy)
         return kinds.indices.contains(Int(type) - 1) ? kinds[Int(type) - 1] : ("???", "???")
     }
 
     /// The health check that the metric belongs to; `???` if it is not known.
-    /// - Parameter level: the cluster's release, because releases number their kinds differently.
-    public func code(at level: CephRelease) -> String { kind(at: level).code }
+    /// - Parameter release: the cluster's release, because releases number their kinds differently.
+    public func code(at release: CephRelease) -> String { kind(at: release).code }
 
     /// The check's summary; `%num%` stands for the number of metrics.
-    public func summary(at level: CephRelease) -> String { kind(at: level).summary }
+    public func summary(at release: CephRelease) -> String { kind(at: release).summary }
 
     /// Whether this is the test metric.
-    func isDummy(at level: CephRelease) -> Bool { code(at: level) == Self.dummy.code }
+    func isDummy(at release: CephRelease) -> Bool { code(at: release) == Self.dummy.code }
 }

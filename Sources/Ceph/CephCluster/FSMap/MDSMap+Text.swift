@@ -50,9 +50,9 @@ extension MDSMap: CephDumpable {
 
 extension MDSMap {
     /// The output of `ceph fs dump` in the given release.
-    public func text(at level: CephRelease) -> String {
+    public func text(at release: CephRelease) -> String {
         let map = completed
-        let isNew = level >= .reef
+        let isNew = release >= .reef
         let flagNames = isNew ? flags.states.filter(\.isSet).map { " " + $0.name }.joined() : ""
         var values: [(String, any CustomStringConvertible)?] = [
             ("fs_name", fsName), ("epoch", epoch),
@@ -70,7 +70,7 @@ extension MDSMap {
             isNew ? ("bal_rank_mask", balancerRankMask) : nil,
             ("standby_count_wanted", max(0, standbyCountWanted)),
         ]
-        if level >= .squid {
+        if release >= .squid {
             let members = quiesceMembers.streamText
             values.append(("qdb_cluster", "leader: \(quiesceLeader) members: \(members)"))
         }

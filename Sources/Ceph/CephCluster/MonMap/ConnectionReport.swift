@@ -64,6 +64,6 @@ extension ConnectionReport: CephRecord {
 extension CephFormatter {
     /// Dumps a list as an array since 18. Up to 17, it is an object whose members all have the same name.
     mutating func listSinceReef(_ name: String, _ body: (inout CephFormatter) -> Void) {
-        if level >= .reef { array(name, body) } else { object(name, body) }
+        if release >= .reef { array(name, body) } else { object(name, body) }
     }
 }

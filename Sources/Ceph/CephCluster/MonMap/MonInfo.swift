@@ -81,7 +81,7 @@ extension MonInfo: CephRecord, TailKeeping {
         formatter.string("public_addr", single)
         formatter.int("priority", priority)
         formatter.int("weight", weight)
-        guard formatter.level >= .tentacle else {
+        guard formatter.release >= .tentacle else {
             return formatter.stream("crush_location", crushLocation.streamText)
         }
         formatter.string("time_added", added.clockDescription)

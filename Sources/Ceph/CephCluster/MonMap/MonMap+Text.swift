@@ -5,7 +5,7 @@ extension MonMap: CephDumpable {
     /// Dumps the body of `ceph mon dump`, up to `quorum`.
     public func dump(to formatter: inout CephFormatter) {
         formatter.int("epoch", epoch)
-        if showsCiphers(at: formatter.level) { ciphers.dump(to: &formatter) }
+        if showsCiphers(at: formatter.release) { ciphers.dump(to: &formatter) }
         formatter.stream("fsid", fsid)
         formatter.stream("modified", lastChanged.zuluDescription)
         formatter.stream("created", created.zuluDescription)
@@ -13,7 +13,7 @@ extension MonMap: CephDumpable {
         formatter.string("min_mon_release_name", minMonRelease.name)
         formatter.int("election_strategy", strategy.rawValue)
         // Up to 19.2, these two names end in a colon and a space.
-        let colon = formatter.level >= .tentacle ? "" : ": "
+        let colon = formatter.release >= .tentacle ? "" : ": "
         formatter.stream("disallowed_leaders\(colon)", disallowedLeaders.streamText)
         formatter.bool("stretch_mode", stretchModeEnabled)
         formatter.string("tiebreaker_mon", tiebreakerMonitor)
@@ -33,8 +33,8 @@ extension MonMap: CephDumpable {
     }
 
     /// 19.2.6 is the first release that prints cipher settings.
-    private func showsCiphers(at level: CephRelease) -> Bool {
-        level >= .tentacle || hasCiphers
+    private func showsCiphers(at release: CephRelease) -> Bool {
+        release >= .tentacle || hasCiphers
     }
 
     /// The part of `ceph status` that is about the monmap.
@@ -53,7 +53,7 @@ extension MonMap: CephDumpable {
 
 extension MonMap {
     /// The output of `ceph mon dump` in the given release.
-    public func text(at level: CephRelease) -> String {
+    public func text(at release: CephRelease) -> String {
         var lines = [
             "epoch \(epoch)", "fsid \(fsid)", "last_changed \(lastChanged)", "created \(created)",
             "min_mon_release \(minMonRelease.rawValue) (\(minMonRelease.name))",
@@ -71,7 +71,7 @@ extension MonMap {
                 info.crushLocation.isEmpty ? "" : "; crush_location \(info.crushLocation.streamText)"
             lines.append("\(rank): \(info.publicAddresses) mon.\(name)\(place)")
         }
-        if showsCiphers(at: level) { lines += ciphers.lines }
+        if showsCiphers(at: release) { lines += ciphers.lines }
         return lines.joined(separator: "\n") + "\n"
     }
 }

@@ -46,7 +46,7 @@ public struct MonMap: Hashable, Sendable {
     public var requiredFeatures: MonFeatures { persistentFeatures.union(optionalFeatures) }
 
     /// The release whose encodings the cluster's monitors write.
-    public var level: CephRelease { max(.pacific, minMonRelease) }
+    public var release: CephRelease { max(.pacific, minMonRelease) }
 
     public var count: Int { monitors.count }
 

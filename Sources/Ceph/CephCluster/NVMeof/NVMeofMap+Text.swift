@@ -55,7 +55,7 @@ extension NVMeofGateway {
         formatter.int("num-namespaces", namespaces)
         formatter.int("performed-full-startup", hasStarted ? 1 : 0)
         formatter.stream("Availability", availability)
-        if availability == .available || formatter.level >= .tentacle && availability == .created {
+        if availability == .available || formatter.release >= .tentacle && availability == .created {
             formatter.int("num-listeners", subsystems.reduce(0) { $0 + $1.listeners.count })
         }
         let texts = states.map { " \($0.key &+ 1): \($0.value) " }

@@ -8,9 +8,9 @@ import Synchronization
 extension CephFormatter {
     /// Renders members of a top-level JSON object, to be inserted later with ``join(members:)``.
     public static func members(
-        isPretty: Bool, level: CephRelease, _ body: (inout CephFormatter) -> Void
+        isPretty: Bool, release: CephRelease, _ body: (inout CephFormatter) -> Void
     ) -> ByteBuffer {
-        var formatter = CephFormatter(json: JSONWriter(pretty: isPretty, isInObject: true), level: level)
+        var formatter = CephFormatter(json: JSONWriter(pretty: isPretty, isInObject: true), release: release)
         body(&formatter)
         return formatter.output
     }
@@ -27,10 +27,10 @@ extension CephFormatter {
                 for element in elements { write(&list, element) }
                 return
             }
-            let (level, isStrict) = (list.level, list.isStrict)
+            let (release, isStrict) = (list.release, list.isStrict)
             let texts = Mutex(Array(repeating: ByteBuffer(), count: parts))
             DispatchQueue.concurrentPerform(iterations: parts) { part in
-                var formatter = CephFormatter(json: blank, level: level, isStrict: isStrict)
+                var formatter = CephFormatter(json: blank, release: release, isStrict: isStrict)
                 let share = elements.dropFirst(count * part / parts).prefix(
                     count * (part + 1) / parts - count * part / parts)
                 for element in share { write(&formatter, element) }

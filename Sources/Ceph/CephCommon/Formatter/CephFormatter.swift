@@ -27,12 +27,12 @@ public struct CephFormatter {
     /// A cache of formatted floats, by bit pattern.
     private var floats: [UInt64: String] = [:]
     /// The release whose field names and order the output follows.
-    public let level: CephRelease
-    /// Whether the output must be valid even where Ceph's is not. See ``strict(_:level:)``.
+    public let release: CephRelease
+    /// Whether the output must be valid even where Ceph's is not. See ``strict(_:release:)``.
     private(set) var isStrict = false
 
-    public init(_ style: Style = .json, level: CephRelease = .pacific) {
-        self.level = level
+    public init(_ style: Style = .json, release: CephRelease = .pacific) {
+        self.release = release
         switch style {
         case .json: json = JSONWriter(pretty: false)
         case .jsonPretty: json = JSONWriter(pretty: true)
@@ -45,21 +45,21 @@ public struct CephFormatter {
 
     /// A formatter for output that does not imitate Ceph's, and so is always valid JSON or XML. Ceph escapes
     /// neither field names nor invalid UTF-8, and writes `nan` as a number.
-    package static func strict(_ style: Style = .json, level: CephRelease = .pacific) -> CephFormatter {
-        var formatter = CephFormatter(style, level: level)
+    package static func strict(_ style: Style = .json, release: CephRelease = .pacific) -> CephFormatter {
+        var formatter = CephFormatter(style, release: release)
         formatter.isStrict = true
         return formatter
     }
 
-    init(json: JSONWriter, level: CephRelease, isStrict: Bool = false) {
+    init(json: JSONWriter, release: CephRelease, isStrict: Bool = false) {
         self.json = json
-        self.level = level
+        self.release = release
         self.isStrict = isStrict
     }
 
-    init(backend: any FormatterBackend, level: CephRelease = .pacific) {
+    init(backend: any FormatterBackend, release: CephRelease = .pacific) {
         self.backend = backend
-        self.level = level
+        self.release = release
     }
 
     /// The output written so far.
@@ -74,9 +74,9 @@ public struct CephFormatter {
 
     /// Formats one value as a complete document.
     public static func format(
-        _ value: some CephDumpable, as style: Style, named name: String = "", level: CephRelease = .pacific
+        _ value: some CephDumpable, as style: Style, named name: String = "", release: CephRelease = .pacific
     ) -> String {
-        var formatter = CephFormatter(style, level: level)
+        var formatter = CephFormatter(style, release: release)
         formatter.dump(name, value)
         return formatter.text
     }
@@ -125,9 +125,9 @@ public struct CephFormatter {
 
     /// Writes fields that are shown since a release: `formatter.since(.reef) { $0.int("flags", flags) }`.
     public mutating func since(
-        _ release: CephRelease, _ body: (inout CephFormatter) throws -> Void
+        _ first: CephRelease, _ body: (inout CephFormatter) throws -> Void
     ) rethrows {
-        if level >= release { try body(&self) }
+        if release >= first { try body(&self) }
     }
 
     // MARK: Values

@@ -60,8 +60,8 @@ public enum CephNumberText {
 
     /// Shortens `10GiB` to `10Gi`, which all releases can parse. Ceph accepts the long unit since release 20,
     /// but a stored value must remain readable by older daemons.
-    public static func withShortUnit(_ text: String, at level: CephRelease) -> String {
-        level >= .tentacle && text.hasSuffix("iB") ? String(text.dropLast()) : text
+    public static func withShortUnit(_ text: String, at release: CephRelease) -> String {
+        release >= .tentacle && text.hasSuffix("iB") ? String(text.dropLast()) : text
     }
 
     /// `strict_iec_cast`: a number of bytes, with K, M, … for powers of 1024: `4K`, `1Mi`, `7B`.

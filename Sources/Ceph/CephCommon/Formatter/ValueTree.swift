@@ -15,9 +15,9 @@ public indirect enum ValueTree: Hashable, Sendable {
     case object([Member])
 
     /// Builds the tree from the dump of `value`, with the fields of a release.
-    public init(of value: some CephDumpable, level: CephRelease) {
+    public init(of value: some CephDumpable, release: CephRelease) {
         let backend = ValueTreeBackend()
-        var formatter = CephFormatter(backend: backend, level: level)
+        var formatter = CephFormatter(backend: backend, release: release)
         value.dump(to: &formatter)
         self = .object(backend.members)
     }

@@ -8,13 +8,13 @@ public final class PerRelease<Value: Sendable>: Sendable {
 
     public init(_ make: @escaping @Sendable (CephRelease) -> Value) { self.make = make }
 
-    /// - Parameter level: the release. An unknown newer release gets the value of the newest known one.
-    public subscript(level: CephRelease) -> Value {
-        let level = min(level, .newest)
+    /// - Parameter release: the release. An unknown newer release gets the value of the newest known one.
+    public subscript(release: CephRelease) -> Value {
+        let release = min(release, .newest)
         return made.withLock { made in
-            if let value = made[level] { return value }
-            let value = make(level)
-            made[level] = value
+            if let value = made[release] { return value }
+            let value = make(release)
+            made[release] = value
             return value
         }
     }
@@ -24,13 +24,13 @@ extension Substring {
     /// Removes the release marks from the start of a table entry. `+reef:` marks an entry that exists since
     /// release 18, and `-reef:` one that was removed by then.
     /// - Returns: whether the marked entry exists in the given release.
-    package mutating func takeReleases(at level: CephRelease) -> Bool {
+    package mutating func takeReleases(at release: CephRelease) -> Bool {
         var exists = true
         while let sign = first, sign == "+" || sign == "-" {
             let name = dropFirst().prefix { $0 != ":" }
             // A leading dash may also be part of a choice.
-            guard let release = CephRelease(name: name) else { break }
-            if (level >= release) != (sign == "+") { exists = false }
+            guard let boundary = CephRelease(name: name) else { break }
+            if (release >= boundary) != (sign == "+") { exists = false }
             self = self[name.endIndex...].dropFirst()
         }
         return exists

@@ -134,15 +134,15 @@ extension CephEncoder: RecordFields {
 
 extension CephFormatter: RecordFields {
     public mutating func field(
-        _ name: StaticString, _ value: inout some RecordField, since release: CephRelease, shown: Bool
+        _ name: StaticString, _ value: inout some RecordField, since first: CephRelease, shown: Bool
     ) throws(Never) {
-        if shown, level >= release { value.dump(as: name, to: &self) }
+        if shown, release >= first { value.dump(as: name, to: &self) }
     }
 
     public mutating func list<Values: CephCodable & Sequence>(
-        _ name: StaticString, each element: StaticString, _ values: inout Values, since release: CephRelease
+        _ name: StaticString, each element: StaticString, _ values: inout Values, since first: CephRelease
     ) throws(Never) where Values.Element: RecordField {
-        guard level >= release else { return }
+        guard release >= first else { return }
         array(name.description) { for value in values { value.dump(as: element, to: &$0) } }
     }
 }

@@ -4,8 +4,8 @@ import CephEncoding
 extension CrushMap {
     /// The map as text, as a release's `crushtool -d` prints it; ``init(text:)`` reads it back.
     /// - Throws: ``CrushEditError`` if the buckets form a cycle or a rule starts from an item without a name.
-    public func decompiled(at level: CephRelease) throws -> String {
-        var text = CrushTextWriter(map: self, level: level)
+    public func decompiled(at release: CephRelease) throws -> String {
+        var text = CrushTextWriter(map: self, release: release)
         try text.write()
         return text.output
     }
@@ -19,9 +19,9 @@ private struct CrushTextWriter {
     private let isModern: Bool
     var output = "# begin crush map\n"
 
-    init(map: CrushMap, level: CephRelease) {
+    init(map: CrushMap, release: CephRelease) {
         self.map = map
-        isModern = level >= .quincy
+        isModern = release >= .quincy
     }
 
     mutating func write() throws {

@@ -73,7 +73,7 @@ extension CrushMap: CephDumpable {
         formatter.object("rule") { formatter in
             formatter.int("rule_id", number)
             if let name = ruleNames[Int32(number)] { formatter.string("rule_name", name) }
-            let hasSets = formatter.level < .quincy
+            let hasSets = formatter.release < .quincy
             if hasSets { formatter.int("ruleset", rule.ruleset) }
             formatter.int("type", rule.type)
             if hasSets {

@@ -17,9 +17,9 @@ extension ErasureCode {
         try fields.check(dataChunks: k, codingChunks: m)
         let d = try fields.int("d", default: k + m - 1)
         var inner = try clayInnerProfile(fields)
-        let (least, most) = (fields.level >= .tentacle ? k + 1 : k, k + m - 1)
+        let (least, most) = (fields.release >= .tentacle ? k + 1 : k, k + m - 1)
         guard least <= d, d <= most else {
-            let space = fields.level >= .tentacle ? "" : " "
+            let space = fields.release >= .tentacle ? "" : " "
             throw fields.error("value of d \(d) must be within [\(space)\(least),\(most)]")
         }
         let q = d - k + 1
@@ -36,9 +36,9 @@ extension ErasureCode {
         try fields.readPlacement()
         // OSDs load the inner plug-in twice: for the padded stripe, and for coupling pairs of chunks.
         (inner["k"], inner["m"]) = (String(padded - m), String(m))
-        _ = try ErasureCode(profile: inner, level: fields.level)
+        _ = try ErasureCode(profile: inner, release: fields.release)
         (inner["k"], inner["m"]) = ("2", "2")
-        let unit = try ErasureCode(profile: inner, level: fields.level).chunkSize(stripeWidth: 1)
+        let unit = try ErasureCode(profile: inner, release: fields.release).chunkSize(stripeWidth: 1)
         return ErasureCode(
             dataChunks: k, codingChunks: m, profile: fields.profile,
             padding: ChunkPadding(alignment: parts * k * unit, isPerChunk: false))

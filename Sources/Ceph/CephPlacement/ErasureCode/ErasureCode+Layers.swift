@@ -6,7 +6,7 @@ import CephEncoding
 extension ErasureCode {
     /// - Parameter make: builds the code of one layer.
     static func layered(
-        _ fields: inout ProfileFields, level: CephRelease,
+        _ fields: inout ProfileFields, release: CephRelease,
         _ make: (CephMap<String, String>) throws(ErasureCodeError) -> ErasureCode
     ) throws(ErasureCodeError) -> ErasureCode {
         let text = fields["layers"] ?? ""
@@ -23,7 +23,7 @@ extension ErasureCode {
                 throw lrcError(
                     4, "the first element of the entry at position \(position) in \(text) is no string")
             }
-            codes.append((places, try make(try layerProfile(places, parts.dropFirst().first, level, text))))
+            codes.append((places, try make(try layerProfile(places, parts.dropFirst().first, release, text))))
         }
         guard let mapping = fields["mapping"] else {
             throw lrcError(8, "the 'mapping' profile is missing from \(fields.profile.inBraces)")
@@ -49,7 +49,7 @@ extension ErasureCode {
 
     /// The profile of one layer's code: `D` marks a data chunk, and `c` a coding chunk.
     private static func layerProfile(
-        _ places: String, _ options: LayerText?, _ level: CephRelease, _ text: String
+        _ places: String, _ options: LayerText?, _ release: CephRelease, _ text: String
     ) throws(ErasureCodeError) -> CephMap<String, String> {
         var profile: CephMap<String, String> = [:]
         switch options {
@@ -63,17 +63,17 @@ extension ErasureCode {
         default: throw lrcError(12, "the second element of an entry in \(text) is neither string nor object")
         }
         func count(_ place: Unicode.Scalar) -> Int { places.utf8.count { $0 == UInt8(ascii: place) } }
-        return completedLayer(profile, dataChunks: count("D"), codingChunks: count("c"), level)
+        return completedLayer(profile, dataChunks: count("D"), codingChunks: count("c"), release)
     }
 
     /// A layer's profile, with defaults for the fields that it lacks.
     static func completedLayer(
-        _ given: CephMap<String, String>, dataChunks: Int, codingChunks: Int, _ level: CephRelease
+        _ given: CephMap<String, String>, dataChunks: Int, codingChunks: Int, _ release: CephRelease
     ) -> CephMap<String, String> {
         var profile = given
         let standards = [
             ("k", String(dataChunks)), ("m", String(codingChunks)),
-            ("plugin", level >= .tentacle ? "isa" : "jerasure"), ("technique", "reed_sol_van"),
+            ("plugin", release >= .tentacle ? "isa" : "jerasure"), ("technique", "reed_sol_van"),
         ]
         for (name, value) in standards where profile[name] == nil { profile[name] = value }
         return profile

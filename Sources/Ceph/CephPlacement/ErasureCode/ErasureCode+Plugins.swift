@@ -17,7 +17,7 @@ extension ErasureCode {
         let m = try fields.int("m", default: 3)
         try fields.checkMapping(chunks: k.addingReportingOverflow(m).partialValue)
         try fields.check(dataChunks: k, codingChunks: m)
-        guard fields.level < .tentacle || m <= 32 else {
+        guard fields.release < .tentacle || m <= 32 else {
             throw fields.error("isa: m=\(m) should be less/equal than 32 : revert to m=32")
         }
         if technique == "reed_sol_van" {
@@ -77,7 +77,7 @@ extension ErasureCode {
     /// Validates a locally repairable code, which has either one extra chunk for every `l` chunks, or
     /// explicit layers.
     static func locallyRepairable(
-        _ fields: inout ProfileFields, level: CephRelease,
+        _ fields: inout ProfileFields, release: CephRelease,
         _ makeLayer: (CephMap<String, String>) throws(ErasureCodeError) -> ErasureCode
     ) throws(ErasureCodeError) -> ErasureCode {
         let isByNumbers = ["k", "m", "l"].contains { fields.contains($0) && fields[$0] != "-1" }
@@ -87,7 +87,7 @@ extension ErasureCode {
         func words(_ profile: ProfileFields) -> String { profile.profile.inBraces }
         guard isByNumbers else {
             if fields["layers"] != nil {
-                return try layered(&fields, level: level, makeLayer)
+                return try layered(&fields, release: release, makeLayer)
             }
             try fields.readPlacement()
             var shown = fields
@@ -116,9 +116,9 @@ extension ErasureCode {
         }
         try fields.check(dataChunks: k, codingChunks: m)
         // One layer covers all data, and one layer covers each local group. OSDs load a plug-in for each.
-        let global = try makeLayer(completedLayer([:], dataChunks: k, codingChunks: m, level))
-        _ = try makeLayer(completedLayer([:], dataChunks: l, codingChunks: 1, level))
-        if level >= .tentacle { try fields.check(dataChunks: k, codingChunks: m + groups) }
+        let global = try makeLayer(completedLayer([:], dataChunks: k, codingChunks: m, release))
+        _ = try makeLayer(completedLayer([:], dataChunks: l, codingChunks: 1, release))
+        if release >= .tentacle { try fields.check(dataChunks: k, codingChunks: m + groups) }
         try fields.readPlacement()
         let domain = fields["crush-failure-domain"] ?? "host"
         var steps = [RuleStep(isLeaf: true, type: domain, count: 0)]

@@ -117,22 +117,22 @@ extension ErasureCode {
     /// - Parameter directory: Ceph's plug-in directory, which is used only in error messages.
     public init(
         profile: CephMap<String, String>, directory: String = "/usr/lib/x86_64-linux-gnu/ceph/erasure-code",
-        level: CephRelease
+        release: CephRelease
     ) throws(ErasureCodeError) {
         let plugin = profile["plugin"] ?? ""
-        var fields = ProfileFields(profile, level: level)
+        var fields = ProfileFields(profile, release: release)
         switch plugin {
         case "jerasure": self = try .jerasure(&fields)
         case "isa": self = try .isa(&fields)
         case "shec": self = try .shec(&fields)
         case "clay": self = try .clay(&fields)
         case "lrc":
-            self = try .locallyRepairable(&fields, level: level) { layer throws(ErasureCodeError) in
+            self = try .locallyRepairable(&fields, release: release) { layer throws(ErasureCodeError) in
                 // Nested lrc layers would recurse forever.
                 guard layer["plugin"] != "lrc" else {
                     throw ErasureCodeError(ErasureCodeError.invalid, "a layer of lrc can't be lrc itself")
                 }
-                return try ErasureCode(profile: layer, directory: directory, level: level)
+                return try ErasureCode(profile: layer, directory: directory, release: release)
             }
         default:
             let file = "\(directory)/libec_\(plugin).so"
@@ -141,7 +141,7 @@ extension ErasureCode {
                 "load dlopen(\(file)): \(file): cannot open shared object file: No such file or directory")
         }
         // lrc has its own placement rules for its local groups.
-        guard level >= .squid, plugin != "lrc" else { return }
+        guard release >= .squid, plugin != "lrc" else { return }
         domains.count = try fields.int("crush-num-failure-domains", default: 0)
         domains.chunks = try fields.int("crush-osds-per-failure-domain", default: 0)
     }

@@ -5,16 +5,16 @@ import CephEncoding
 struct ProfileFields {
     private(set) var profile: CephMap<String, String>
     /// The release whose plug-ins read the profile.
-    let level: CephRelease
+    let release: CephRelease
     /// Whether a profile can set the number of failure domains and the chunks in each, as it can since squid.
-    private var countsDomains: Bool { level >= .squid }
+    private var countsDomains: Bool { release >= .squid }
 
     /// The default jerasure technique. Up to 18 there is none, so every profile must name one.
     var standardTechnique: String { countsDomains ? "reed_sol_van" : "" }
 
-    init(_ profile: CephMap<String, String>, level: CephRelease) {
+    init(_ profile: CephMap<String, String>, release: CephRelease) {
         self.profile = profile
-        self.level = level
+        self.release = release
     }
 
     func contains(_ name: String) -> Bool { profile.contains(name) }
@@ -66,7 +66,7 @@ struct ProfileFields {
         // A pool's size is a byte, so no pool can have more chunks. The limit also prevents overflow.
         guard k <= 1024, m <= 1024 else { throw error("k=\(k) m=\(m): there can be 1024 of each") }
         // OSDs of 20.2 keep shards in a set of fixed size.
-        guard level < .tentacle || k + m <= Int8.max else {
+        guard release < .tentacle || k + m <= Int8.max else {
             throw error("(k+m)=\(k + m) must be <= \(Int8.max)")
         }
     }

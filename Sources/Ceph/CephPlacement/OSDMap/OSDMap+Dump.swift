@@ -30,7 +30,7 @@ extension OSDMap: CephDumpable {
 
     /// Dumps all pools as `osd dump` does. `osd pool ls detail` uses a different label for the pool id.
     public func dumpPools(to formatter: inout CephFormatter, numberedAs label: String = "pool") {
-        let mapper = formatter.level >= .reef ? PGMapper(self) : nil
+        let mapper = formatter.release >= .reef ? PGMapper(self) : nil
         formatter.array("pools") { list in
             for (number, pool) in pools {
                 list.object("pool") {
@@ -53,9 +53,9 @@ extension OSDMap: CephDumpable {
         formatter.stream("modified", modified)
         formatter.stream("last_up_change", lastUpChange)
         formatter.stream("last_in_change", lastInChange)
-        formatter.string("flags", flags.names(at: formatter.level))
+        formatter.string("flags", flags.names(at: formatter.release))
         formatter.int("flags_num", flags.rawValue)
-        formatter.strings("flags_set", each: "flag", flags.nameSet(at: formatter.level))
+        formatter.strings("flags_set", each: "flag", flags.nameSet(at: formatter.release))
         formatter.int("crush_version", crushVersion)
         formatter.float("full_ratio", Double(fullRatio))
         formatter.float("backfillfull_ratio", Double(backfillFullRatio))

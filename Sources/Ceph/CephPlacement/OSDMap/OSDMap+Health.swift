@@ -20,7 +20,7 @@ extension OSDMap {
         /// `mon_warn_on_degraded_stretch_mode`
         public var warnsOnDegradedStretchMode = true
         /// The cluster's release, which determines the checks that run.
-        public var level = CephRelease.pacific
+        public var release = CephRelease.pacific
         /// `mon_stretch_max_bucket_weight_delta`, since release 20. Earlier releases require equal site
         /// weights.
         public var maxSiteWeightDelta = 0.0
@@ -171,14 +171,14 @@ extension OSDMap {
             checks.add("OSD_NO_SORTBITWISE", .warning, "'sortbitwise' flag is not set", count: 0)
         }
         addFileStoreCheck(options, to: &checks)
-        guard let release = releaseToRequire(upTo: options.level) else { return }
+        guard let release = releaseToRequire(upTo: options.release) else { return }
         let text = "all OSDs are running \(release) or later but require_osd_release < \(release)"
         checks.add("OSD_UPGRADE_FINISHED", .warning, text, count: 0, detail: [text])
     }
 
     /// The newest release that all up OSDs support, if the map does not require it yet. A 16.2 OSD also sets
     /// reef's feature bit, so a release counts only together with all earlier ones.
-    private func releaseToRequire(upTo level: CephRelease) -> CephRelease? {
+    private func releaseToRequire(upTo newest: CephRelease) -> CephRelease? {
         let features = upOSDFeatures
         let releases: [(bit: CephFeatures, release: CephRelease)] = [
             (.serverMimic, .mimic), (.serverNautilus, .nautilus), (.serverOctopus, .octopus),
@@ -186,7 +186,7 @@ extension OSDMap {
             (.serverSquid, .squid),
             (.serverTentacle, .tentacle),
         ]
-        let reached = releases.prefix { features.contains($0.bit) && $0.release <= level }
+        let reached = releases.prefix { features.contains($0.bit) && $0.release <= newest }
         guard let newest = reached.last?.release else { return nil }
         return requireOSDRelease < newest ? newest : nil
     }
@@ -210,7 +210,7 @@ extension OSDMap {
         let words = options.publicNetwork.split { ", ;\t\n".contains($0) }
         let networks = words.compactMap { NetworkRange($0) }
         // Skip the check if any network cannot be parsed.
-        guard options.level >= .reef, !words.isEmpty, networks.count == words.count else { return }
+        guard options.release >= .reef, !words.isEmpty, networks.count == words.count else { return }
         let unreachable = osdNumbers.filter { osd in
             let addresses = clientAddresses.element(osd, default: EntityAddressVector()).addresses
             return isUp(osd) && addresses.count >= 2
@@ -276,7 +276,7 @@ extension OSDMap {
         }
         let weights = sites.map { Double(crush.weight(of: $0) ?? 0) }.sorted()
         guard weights[1] - weights[0] > options.maxSiteWeightDelta * weights[0] else { return }
-        if options.level < .tentacle, options.maxSiteWeightDelta == 0 {
+        if options.release < .tentacle, options.maxSiteWeightDelta == 0 {
             add("UNEVEN_WEIGHTS_STRETCH_MODE", "Stretch mode buckets have different weights!")
         } else {
             let most = CephNumber.general(options.maxSiteWeightDelta * 100)

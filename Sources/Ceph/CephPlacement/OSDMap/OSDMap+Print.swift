@@ -4,9 +4,9 @@ import CephEncoding
 extension OSDMap {
     /// The map as text, as `OSDMap::print` writes it in the given release (`osdmaptool --print`). The
     /// monitor's reply to `ceph osd dump` is the same without the empty lines.
-    public func printed(at level: CephRelease) -> String {
+    public func printed(at release: CephRelease) -> String {
         var lines = ["epoch \(epoch)", "fsid \(fsid)", "created \(created)", "modified \(modified)"]
-        lines.append("flags \(flags.names(at: level))")
+        lines.append("flags \(flags.names(at: release))")
         lines.append("crush_version \(crushVersion)")
         lines.append("full_ratio \(CephNumber.general(Double(fullRatio)))")
         lines.append("backfillfull_ratio \(CephNumber.general(Double(backfillFullRatio)))")
@@ -26,7 +26,7 @@ extension OSDMap {
         if !currentClusterSnapshot.isEmpty { lines.append("cluster_snapshot \(currentClusterSnapshot)") }
         if allowCrimson { lines.append("allow_crimson=true") }
         lines.append("")
-        lines += printedPools(at: level)
+        lines += printedPools(at: release)
         lines += ["", "max_osd \(maxOSD)"]
         lines += osdNumbers.filter(exists).map(printedOSD)
         lines.append("")
@@ -36,12 +36,12 @@ extension OSDMap {
     }
 
     /// One line per pool, plus lines for its snapshots and its snapshot removal queue.
-    public func printedPools(at level: CephRelease) -> [String] {
-        let mapper = level >= .reef ? PGMapper(self) : nil
+    public func printedPools(at release: CephRelease) -> [String] {
+        let mapper = release >= .reef ? PGMapper(self) : nil
         var lines: [String] = []
         for (number, pool) in pools {
             let balance = mapper.flatMap { readBalance(ofPool: number, $0) } ?? ReadBalance()
-            var line = "pool \(number) '\(poolNames[number] ?? "<unknown>")' \(pool.text(at: level))"
+            var line = "pool \(number) '\(poolNames[number] ?? "<unknown>")' \(pool.text(at: release))"
             if balance.hasScore {
                 line += " read_balance_score "
                 line += CephNumber.fixed(Double(balance.actingScore), precision: 2)

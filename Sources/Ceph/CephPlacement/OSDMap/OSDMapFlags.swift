@@ -49,16 +49,16 @@ public struct OSDMapFlags: OptionSet, Hashable, Sendable {
     ]
 
     /// The flag names as the given release prints them.
-    public func names(at level: CephRelease) -> String {
+    public func names(at release: CephRelease) -> String {
         var names = Self.named.filter { contains($0.flag) }.map(\.name)
-        if contains(.noAutoscale) && level >= .quincy { names.append("noautoscale") }
+        if contains(.noAutoscale) && release >= .quincy { names.append("noautoscale") }
         return names.joined(separator: ",")
     }
 
     /// The names in alphabetical order, as in Ceph's std::set. All unnamed bits together yield one empty
     /// name.
-    public func nameSet(at level: CephRelease) -> [String] {
+    public func nameSet(at release: CephRelease) -> [String] {
         let bits = (0..<32).map { OSDMapFlags(rawValue: 1 << UInt32($0)) }.filter(contains)
-        return Set(bits.map { $0.names(at: level) }).sorted()
+        return Set(bits.map { $0.names(at: release) }).sorted()
     }
 }

@@ -22,7 +22,7 @@ extension PGPool {
     private func dumpPlacement(to formatter: inout CephFormatter) {
         formatter.stream("create_time", createTime)
         formatter.int("flags", flags.rawValue)
-        formatter.string("flags_names", flags.names(at: formatter.level))
+        formatter.string("flags_names", flags.names(at: formatter.release))
         formatter.int("type", type)
         formatter.int("size", size)
         formatter.int("min_size", minSize)
@@ -99,7 +99,7 @@ extension PGPool {
 
 extension PGPool {
     /// The pool as a release's `ceph osd dump` prints it after its name.
-    public func text(at level: CephRelease) -> String {
+    public func text(at release: CephRelease) -> String {
         var text = typeName
         func add(_ name: String, _ value: some CustomStringConvertible, if shown: Bool = true) {
             if shown { text += " \(name) \(value)" }
@@ -119,7 +119,7 @@ extension PGPool {
         let resend = [lastForceOpResend, lastForceOpResendPreNautilus, lastForceOpResendPreLuminous]
         add("lfor", resend.map(String.init).joined(separator: "/"), if: resend.contains { $0 != 0 })
         add("owner", auid, if: auid != 0)
-        add("flags", flags.names(at: level), if: !flags.isEmpty)
+        add("flags", flags.names(at: release), if: !flags.isEmpty)
         add("max_bytes", quotaMaxBytes, if: quotaMaxBytes != 0)
         add("max_objects", quotaMaxObjects, if: quotaMaxObjects != 0)
         add("tiers", tiers.map(String.init).joined(separator: ","), if: !tiers.isEmpty)

@@ -181,10 +181,10 @@ extension PGPool {
             ]
 
         /// The flag names as the given release prints them.
-        public func names(at level: CephRelease) -> String {
+        public func names(at release: CephRelease) -> String {
             (0..<64).filter { rawValue >> UInt64($0) & 1 != 0 }
                 .map { bit in
-                    guard Self.table.indices.contains(bit), Self.table[bit].since <= level else {
+                    guard Self.table.indices.contains(bit), Self.table[bit].since <= release else {
                         return Self.unknownName
                     }
                     return Self.table[bit].name

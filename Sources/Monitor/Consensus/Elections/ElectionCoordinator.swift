@@ -58,7 +58,7 @@ package final class ElectionCoordinator: MemberComponent {
     func winAlone() {
         elector.advanceEpochAlone()
         let rank = member.rank
-        let terms = QuorumTerms(of: [elector.ownVote], at: monmap.level, required: monmap.requiredFeatures)
+        let terms = QuorumTerms(of: [elector.ownVote], at: monmap.release, required: monmap.requiredFeatures)
         let metadata = [rank: member.delegate.ownMetadata]
         finish(ElectionOutcome(leader: rank, quorum: [rank], terms: terms, metadata: metadata))
     }
@@ -88,7 +88,7 @@ package final class ElectionCoordinator: MemberComponent {
 
     /// Raises a new cluster's release to that of its first quorum, unless `mkfs` already set a newer one.
     private func raiseReleaseOfNewCluster(to release: CephRelease) {
-        guard monmap.epoch == 0, release > member.monmap.level else { return }
+        guard monmap.epoch == 0, release > member.monmap.release else { return }
         var map = monmap
         map.minMonRelease = release
         member.replaceMap(map)

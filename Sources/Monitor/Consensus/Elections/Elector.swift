@@ -406,7 +406,7 @@ package final class Elector {
         cancelTimers()
         advance(to: epoch &+ 1)
         let terms = QuorumTerms(
-            of: votes.values, at: member.monmap.level, required: member.monmap.requiredFeatures)
+            of: votes.values, at: member.monmap.release, required: member.monmap.requiredFeatures)
         let metadata = votes.mapValues { DaemonMetadata($0.metadata) }
         let outcome = ElectionOutcome(
             leader: rank, quorum: Set(votes.keys), terms: terms, metadata: metadata,

@@ -51,7 +51,7 @@ struct CommandDispatcher: MonitorComponent {
     private func run(_ arguments: CommandArguments, _ request: Request) {
         monitor.settle(request) {
             guard arguments.prefix != "get_command_descriptions" else {
-                var formatter = CephFormatter(.json, level: monitor.release)
+                var formatter = CephFormatter(.json, release: monitor.release)
                 monitor.commands.dump(
                     to: &formatter, with: monitor.manager.registeredCommands,
                     for: request.isLocal ? .reef : request.session.features)

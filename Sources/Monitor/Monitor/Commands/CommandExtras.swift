@@ -32,11 +32,11 @@ struct CommandExtras: Equatable, Sendable {
         hasGateways = monitor.release == .squid && !monitor.services.gateways.map.groups.isEmpty
     }
 
-    func table(at level: CephRelease) -> [CommandDescription] {
-        var table = CommandTable.all[level]
-        func adopt(from release: CephRelease, where matches: (String) -> Bool) {
+    func table(at release: CephRelease) -> [CommandDescription] {
+        var table = CommandTable.all[release]
+        func adopt(from source: CephRelease, where matches: (String) -> Bool) {
             table.removeAll { matches(CommandSignature.prefix(of: $0.signature)) }
-            table += CommandTable.all[release].filter { matches(CommandSignature.prefix(of: $0.signature)) }
+            table += CommandTable.all[source].filter { matches(CommandSignature.prefix(of: $0.signature)) }
         }
         if hasSquidCommands { adopt(from: .squid, where: Self.squidCommandsInReef.contains) }
         if hasCiphers { adopt(from: .tentacle, where: Self.cipherCommands.contains) }

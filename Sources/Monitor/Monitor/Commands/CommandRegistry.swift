@@ -6,7 +6,7 @@ import MonitorServices
 
 /// A monitor's commands at one release: the entries of ``CommandTable`` that have a handler.
 package struct CommandRegistry: Sendable {
-    let level: CephRelease
+    let release: CephRelease
     private(set) var extras = CommandExtras()
     /// The commands, in the order of the table.
     package private(set) var commands: [Command<Monitor>] = []
@@ -16,10 +16,10 @@ package struct CommandRegistry: Sendable {
 
     /// - Parameter handlers: a command without one is not listed, as if the release did not have it.
     /// - Parameter table: the descriptions, if they are not those of the release.
-    init(level: CephRelease, handlers: [Command<Monitor>], table: [CommandDescription]? = nil) {
-        self.level = level
+    init(release: CephRelease, handlers: [Command<Monitor>], table: [CommandDescription]? = nil) {
+        self.release = release
         let known = Dictionary(handlers.map { ($0.prefix, $0) }, uniquingKeysWith: { first, _ in first })
-        for description in table ?? CommandTable.all[level] {
+        for description in table ?? CommandTable.all[release] {
             let handler = known[CommandSignature.prefix(of: description.signature)]
             let command = description.flags.contains(.obsolete) ? .obsolete : handler
             if let command { append(command.described(by: description)) }
@@ -45,11 +45,12 @@ package struct CommandRegistry: Sendable {
     }
 
     /// The same monitor's commands for another release and other extras.
-    func matching(_ level: CephRelease, _ extras: CommandExtras) -> CommandRegistry {
+    func matching(_ release: CephRelease, _ extras: CommandExtras) -> CommandRegistry {
         var registry =
             extras == CommandExtras()
-            ? Self.ofMonitor[level]
-            : CommandRegistry(level: level, handlers: Monitor.allCommands, table: extras.table(at: level))
+            ? Self.ofMonitor[release]
+            : CommandRegistry(
+                release: release, handlers: Monitor.allCommands, table: extras.table(at: release))
         registry.extras = extras
         registry.add(own)
         return registry
@@ -90,7 +91,7 @@ extension CommandRegistry {
     package var matcher: CommandLineMatcher {
         CommandLineMatcher(
             commands.map(\.description),
-            ofOthers: CommandTable.ofManagers[level].map { CommandSignature.prefix(of: $0.signature) })
+            ofOthers: CommandTable.ofManagers[release].map { CommandSignature.prefix(of: $0.signature) })
     }
 
     /// The command that fits the words best, with its arguments.

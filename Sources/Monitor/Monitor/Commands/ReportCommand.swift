@@ -16,7 +16,7 @@ struct ReportCommand: MonitorComponent {
             guard monitor.isLeader else { return .forward }
             let tags = try call.arguments.strings("tags")
             let fingerprint = try MonitorMetadataStore(monitor: monitor).fingerprint()
-            let form = ReplyFormat(style: call.style ?? .jsonPretty, level: call.release)
+            let form = ReplyFormat(style: call.style ?? .jsonPretty, release: call.release)
             let write = Self(monitor: monitor).parts(tags, fingerprint).writer(named: "report", form)
             monitor.environment.compute {
                 let text = write()

@@ -13,7 +13,7 @@ enum StatusCommands {
                     CommandReply(
                         output: .streamed(StatusReport(monitor: monitor).statusText(for: call.session))))
             }
-            var formatter = CephFormatter(style, level: call.release)
+            var formatter = CephFormatter(style, release: call.release)
             StatusReport(monitor: monitor).dumpClusterStatus(for: call.session, to: &formatter)
             return .reply(CommandReply(output: CephFormatter.streamed(formatter.output)))
         },
@@ -25,7 +25,7 @@ enum StatusCommands {
                 let text = report.summary(now: now) + "\n" + (isDetailed ? report.details(now: now) : "")
                 return .reply(CommandReply(text: text))
             }
-            var formatter = CephFormatter(style, level: call.release)
+            var formatter = CephFormatter(style, release: call.release)
             formatter.object("health") { report.dump(to: &$0, withDetail: isDetailed) }
             return .reply(CommandReply(text: formatter.text + (call.release >= .reef ? "\n" : "")))
         },
@@ -49,7 +49,7 @@ enum StatusCommands {
                 let text = digest.clusterStats + "\n \n" + digest.poolUsage(pools, detailed: isDetailed)
                 return .reply(CommandReply(output: .streamed(text)))
             }
-            var formatter = CephFormatter(style, level: call.release)
+            var formatter = CephFormatter(style, release: call.release)
             formatter.object("stats") {
                 digest.dumpClusterStats(to: &$0)
                 digest.dumpPoolUsage(pools, detailed: isDetailed, to: &$0)

@@ -137,7 +137,7 @@ struct StatusReport: MonitorComponent {
 
     /// Replies to `ceph ping` with this monitor's health and status, even without a quorum (`handle_ping`).
     func replyToPing(_ request: Request) {
-        var formatter = CephFormatter(.jsonPretty, level: monitor.release)
+        var formatter = CephFormatter(.jsonPretty, release: monitor.release)
         formatter.object("pong") { pong in
             pong.object("health") {
                 monitor.services.health.report.dump(to: &$0, withDetail: false)

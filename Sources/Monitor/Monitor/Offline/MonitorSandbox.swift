@@ -37,18 +37,18 @@ package final class MonitorSandbox {
     ) throws {
         environment = SandboxEnvironment(store: store, now: now)
         let monmap = try MonMap.stored(in: store)
-        options = try Self.options(values, at: monmap.level)
+        options = try Self.options(values, at: monmap.release)
         self.clients = CephEncoder.encode(clients.reduce(into: FeatureMap()) { $0.add($1) })
         monitor = try Self.start(among: monmap.ranks, in: environment, options)
     }
 
     deinit { monitor.shutDown() }
 
-    private static func options(_ values: [(name: String, value: String)], at level: CephRelease) throws
+    private static func options(_ values: [(name: String, value: String)], at release: CephRelease) throws
         -> MonitorOptions
     {
         var options = MonitorOptions()
-        options.level = level
+        options.release = release
         // Priming would add pg_temp entries that the OSDs remove again, and costs a pass over all PGs.
         for (name, value) in values + [("mon_osd_prime_pg_temp", "false"), ("mon_scrub_interval", "0")] {
             guard (try? options.set(name, to: value, at: .override)) != nil else {

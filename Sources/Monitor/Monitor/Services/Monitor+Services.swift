@@ -24,7 +24,7 @@ extension Monitor: MonitorSettings {
 
 extension CommandRegistry {
     /// The monitor's commands for each release.
-    package static let ofMonitor = PerRelease { level in
-        CommandRegistry(level: level, handlers: Monitor.allCommands)
+    package static let ofMonitor = PerRelease { release in
+        CommandRegistry(release: release, handlers: Monitor.allCommands)
     }
 }

@@ -26,8 +26,8 @@ struct NewCluster {
             release = min(max(installed.release, .pacific), .newest)
             cause = "Ceph \(installed.short) is installed"
         } else if let monmap {
-            release = min(monmap.level, .newest)
-            cause = "the given monmap has release \(monmap.level)"
+            release = min(monmap.release, .newest)
+            cause = "the given monmap has release \(monmap.release)"
         } else {
             release = .newest
             cause = nil

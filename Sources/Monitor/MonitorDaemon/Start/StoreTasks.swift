@@ -34,8 +34,8 @@ enum StoreTasks {
         var map = try InitialMonMap.make(configuration)
         // The release decides which options exist, and so whether cephx is on.
         var leveled = configuration
-        leveled.options.level =
-            map.isOfNewCluster ? try newCluster(configuration, keyring: nil).release : map.level
+        leveled.options.release =
+            map.isOfNewCluster ? try newCluster(configuration, keyring: nil).release : map.release
         let keyring = try firstKeys(leveled)
         let cluster = map.isOfNewCluster ? try newCluster(configuration, keyring: keyring) : nil
         if let cluster {
@@ -53,9 +53,9 @@ enum StoreTasks {
         try DeclinedRelease(configuration: configuration).record()
         try MonitorDataDirectory.mkfs(
             MonitorMkfs(monmap: map, keyring: keyring, osdmap: osdmap), in: directory, engine: engine)
-        if map.level >= .reef {
-            let isInstalled = configuration.version.release == map.level
-            try writeOrigin(isInstalled ? configuration.version : .typical(of: map.level), to: directory)
+        if map.release >= .reef {
+            let isInstalled = configuration.version.release == map.release
+            try writeOrigin(isInstalled ? configuration.version : .typical(of: map.release), to: directory)
         }
         log.note("created monfs at \(directory) for mon.\(configuration.id)")
         if let cluster { log.note(cluster.summary, level: cluster.isDefault ? 0 : -1) }
@@ -210,7 +210,7 @@ enum StoreTasks {
         let directory = configuration.dataDirectory
         try requireStore(in: directory)
         let map = try MonMap.stored(in: SnapshotStore(path: "\(directory)/store.db"))
-        try Files.write(CephEncoder.encode(map, level: map.level).readableBytesView, toPublic: path)
+        try Files.write(CephEncoder.encode(map, level: map.release).readableBytesView, toPublic: path)
         StandardError.write("wrote monmap to \(path)\n")
     }
 
@@ -242,13 +242,14 @@ enum StoreTasks {
         defer { Files.giveToOwner(ofDirectory: configuration.dataDirectory) }
         try refuseLostLog(in: configuration.dataDirectory)
         let given = map.ciphers
-        let givenRelease = map.level
+        let givenRelease = map.release
         try inject(&map, into: open(configuration) { Terminal.note($0) })
         if map.ciphers.allowed != given.allowed {
             Terminal.note("\(path) has only the default cipher settings, so the cluster keeps its own")
         }
-        if map.level != givenRelease {
-            Terminal.note("\(path) has an older release, so the cluster keeps \(map.level) and its features")
+        if map.release != givenRelease {
+            Terminal.note(
+                "\(path) has an older release, so the cluster keeps \(map.release) and its features")
         }
         if let lockout = lockout(in: configuration) { Terminal.note("warning: \(lockout)") }
     }
@@ -284,11 +285,11 @@ enum StoreTasks {
         // Use an epoch above all existing ones, so that none is overwritten.
         map.epoch = max(1, UInt32(clamping: last + 1))
         var transaction = StoreTransaction()
-        let value = CephEncoder.encode(map, level: map.level)
+        let value = CephEncoder.encode(map, level: map.release)
         transaction.put(StorePrefix.monMap, UInt64(map.epoch), value)
         transaction.put(
             StorePrefix.monMap, "latest",
-            CephEncoder.encode(LatestMonMap(version: UInt64(map.epoch), map: map), level: map.level))
+            CephEncoder.encode(LatestMonMap(version: UInt64(map.epoch), map: map), level: map.release))
         transaction.put(.lastCommitted(StorePrefix.monMap), version: UInt64(map.epoch))
         if last == 0 { transaction.put(.firstCommitted(StorePrefix.monMap), version: UInt64(map.epoch)) }
         try store.apply(transaction, sync: true)

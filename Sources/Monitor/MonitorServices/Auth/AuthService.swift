@@ -206,7 +206,7 @@ package final class AuthService: ServiceState, PaxosService {
     func add(all changes: [KeyServerData.Incremental]) throws {
         try pendingKeys.apply(all: changes)
         let release = context.release
-        pending += changes.map { AuthMonitorIncremental($0, level: release) }
+        pending += changes.map { AuthMonitorIncremental($0, release: release) }
     }
 
     // MARK: Rotating keys

@@ -158,14 +158,14 @@ private struct FileSystemCaps {
     /// Services and capabilities, as `auth` takes them.
     var list: [String] { ["mon", mon, "osd", osd, "mds", mds] }
 
-    init(_ arguments: [String], of filesystem: String, isAny: Bool, at level: CephRelease) throws {
+    init(_ arguments: [String], of filesystem: String, isAny: Bool, at release: CephRelease) throws {
         let restriction = isAny ? "" : " fsname=\(filesystem)"
         var grants: [String] = []
         var allowsWrites = false
         var position = 0
         while position + 1 < arguments.count {
             let (path, permissions) = (arguments[position], arguments[position + 1])
-            try level >= .squid ? Self.check(permissions) : Self.checkLoosely(permissions, at: level)
+            try release >= .squid ? Self.check(permissions) : Self.checkLoosely(permissions, at: release)
             if permissions.hasPrefix("rw") || permissions == "*" { allowsWrites = true }
             var grant = "allow \(permissions)\(restriction)" + (path == "/" ? "" : " path=\(path)")
             position += 2
@@ -202,8 +202,8 @@ private struct FileSystemCaps {
     }
 
     /// The lenient check up to 18.2, which leaves most validation to the daemon that parses the capability.
-    private static func checkLoosely(_ permissions: String, at level: CephRelease) throws {
-        if level >= .reef {
+    private static func checkLoosely(_ permissions: String, at release: CephRelease) throws {
+        if release >= .reef {
             guard permissions != "*" else { return }
             guard permissions == "all" || permissions.hasPrefix("r") else {
                 throw CommandError(

@@ -14,7 +14,7 @@ package protocol MonitorSettings: AnyObject {
 
 extension MonitorSettings {
     /// The monmap's `min_mon_release`, but at least 16.2. All code that depends on a release reads it here.
-    package var release: CephRelease { monmap.level }
+    package var release: CephRelease { monmap.release }
 
     /// Encodes a record for this cluster's release.
     /// - Parameter features: the feature bits that the record's readers support.

@@ -35,16 +35,16 @@ package struct ProgramVersion: Hashable, Sendable {
     }
 
     /// The version to report for a release if no ceph-mon in the cluster has reported one.
-    package static func typical(of level: CephRelease) -> ProgramVersion {
+    package static func typical(of release: CephRelease) -> ProgramVersion {
         let (number, commit): (String, String) =
-            switch level {
+            switch release {
             case ...CephRelease.pacific: (MonitorVersion.short, MonitorVersion.commit)
             case .quincy: ("17.2.7", "b12291d110049b2f35e32e0de30d70e9a4c060d2")
             case .reef: ("18.2.7", "6b0e988052ec84cf2d4a54ff9bbbc5e720b621ad")
             case .squid: ("19.2.3", "c92aebb279828e9c3c1f5d24613efca272649e62")
             default: ("20.2.4", "7f793731f1b39eb4f465e960113d2363c311b964")
             }
-        return ProgramVersion(number: number, commit: commit, release: level)
+        return ProgramVersion(number: number, commit: commit, release: release)
     }
 
     /// The version string of a daemon.

@@ -63,10 +63,10 @@ extension HealthService {
     /// Warns of monitors that are out of the quorum. A new cluster gets a grace period; newer releases also grant one
     /// to each new monitor, and to all monitors after the leader starts.
     private func checkQuorum(_ next: inout HealthCheckMap, without missing: [Int]) {
-        let (monmap, options, level) = (context.monmap, context.options, context.release)
+        let (monmap, options, release) = (context.monmap, context.options, context.release)
         let grace = options.duration(.mon_down_mkfs_grace)
         guard !missing.isEmpty, environment.now > monmap.created.advanced(by: grace) else { return }
-        if level >= .reef, let runningSince {
+        if release >= .reef, let runningSince {
             let running = environment.monotonicTime - runningSince
             guard running > options.duration(.mon_down_uptime_grace) else { return }
         }

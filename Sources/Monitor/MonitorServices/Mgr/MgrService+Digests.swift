@@ -53,9 +53,9 @@ extension MgrService {
     }
 
     private func makeDigest(_ report: HealthReport) -> MMgrDigest {
-        var health = CephFormatter(.json, level: context.release)
+        var health = CephFormatter(.json, release: context.release)
         health.object("health") { report.dump(to: &$0, withDetail: true) }
-        var status = CephFormatter(.json, level: context.release)
+        var status = CephFormatter(.json, release: context.release)
         dependencies.dumpStatus(&status)
         var digest = MMgrDigest()
         digest.health = health.output

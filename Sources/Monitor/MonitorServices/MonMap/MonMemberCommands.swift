@@ -165,7 +165,7 @@ package struct MonMemberCommands: MonMapCommands {
             release <= context.quorum.terms.newestRelease,
             !pending.requiredFeatures.contains(feature)
         {
-            return try raiseLevel(to: release, "setting feature '\(shown)'")
+            return try raiseRelease(to: release, "setting feature '\(shown)'")
         }
         guard context.quorum.terms.monFeatures.contains(feature) else {
             throw CommandError(
@@ -197,7 +197,7 @@ package struct MonMemberCommands: MonMapCommands {
 
     /// Raises the release of a cluster whose monitors all run swift-ceph-mon, which supports every release. A cluster
     /// that includes a ceph-mon follows that monitor's release automatically.
-    private func raiseLevel(to release: CephRelease, _ status: String) throws -> RequestOutcome {
+    private func raiseRelease(to release: CephRelease, _ status: String) throws -> RequestOutcome {
         try requireAllMonitors(for: release.name)
         pending.minMonRelease = release
         pending.persistentFeatures.formUnion(MonFeatures.supported(by: release).subtracting(.ofPointReleases))

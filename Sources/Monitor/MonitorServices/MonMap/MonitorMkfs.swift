@@ -29,7 +29,7 @@ package struct MonitorMkfs: Sendable {
         initial.epoch = 0
         transaction.put(
             .initialMonMap,
-            CephEncoder.encode(initial, level: initial.level))
+            CephEncoder.encode(initial, level: initial.release))
         if let osdmap { transaction.put(StorePrefix.mkfs, "osdmap", osdmap) }
         if let keyring { transaction.put(.initialKeyring, keyring) }
         transaction.put(

@@ -28,7 +28,7 @@ package struct OSDMapSettings {
         health.warnsOnOddPGCounts = options.bool(.mon_warn_on_pool_pg_num_not_power_of_two)
         health.warnsOnNoRedundancy = options.bool(.mon_warn_on_pool_no_redundancy)
         health.warnsOnDegradedStretchMode = options.bool(.mon_warn_on_degraded_stretch_mode)
-        health.level = options.level
+        health.release = options.release
         health.publicNetwork = options.string(.public_network)
         return health
     }

@@ -64,7 +64,7 @@ extension PGMapService {
         guard let style = call.style else {
             return CommandReply(status: status, output: .streamed(plain()))
         }
-        var formatter = CephFormatter(style, level: call.release)
+        var formatter = CephFormatter(style, release: call.release)
         var isStreamed = false
         formatter.object("pg_info") {
             $0.bool("pg_ready", true)

@@ -31,7 +31,7 @@ package struct CommandCall {
         return CephFormatter.Style(rawValue: name)
     }
 
-    var form: ReplyFormat { ReplyFormat(style: style, level: release) }
+    var form: ReplyFormat { ReplyFormat(style: style, release: release) }
 
     /// Output in the requested format, or in `fallback` where that is plain text.
     package func formatted(
@@ -90,7 +90,7 @@ extension CommandCall {
     package func text(_ fallback: CephFormatter.Style = .jsonPretty, _ body: (inout CephFormatter) -> Void)
         -> String
     {
-        var formatter = CephFormatter(style ?? fallback, level: release)
+        var formatter = CephFormatter(style ?? fallback, release: release)
         body(&formatter)
         return formatter.text
     }

@@ -15,7 +15,7 @@ extension [DocumentPart] {
     package func writer(named name: String, _ form: ReplyFormat) -> @Sendable () -> ByteBuffer {
         let style = form.style ?? .json
         guard style == .json || style == .jsonPretty else {
-            var formatter = CephFormatter(style, level: form.level)
+            var formatter = CephFormatter(style, release: form.release)
             formatter.object(name) { for part in self { part.write(to: &$0) } }
             let text = formatter.output
             return { text }
@@ -24,12 +24,12 @@ extension [DocumentPart] {
             switch part {
             case .large(let write): return write
             case .small(let write):
-                let text = CephFormatter.members(isPretty: style == .jsonPretty, level: form.level, write)
+                let text = CephFormatter.members(isPretty: style == .jsonPretty, release: form.release, write)
                 return { $0.join(members: text) }
             }
         }
         return {
-            var formatter = CephFormatter(style, level: form.level)
+            var formatter = CephFormatter(style, release: form.release)
             formatter.object(name) { for write in writers { write(&$0) } }
             return formatter.output
         }

@@ -45,7 +45,8 @@ extension FeatureMap: CephDumpable {
                 for (features, count) in groups {
                     list.object("group") {
                         $0.string("features", "0x" + String(features, radix: 16))
-                        $0.string("release", CephFeatures(rawValue: features).namedRelease(at: $0.level).name)
+                        $0.string(
+                            "release", CephFeatures(rawValue: features).namedRelease(at: $0.release).name)
                         $0.int("num", count)
                     }
                 }
@@ -56,7 +57,7 @@ extension FeatureMap: CephDumpable {
 
 extension CephRelease {
     /// The client features of a release, as known to monitors of release `level` (`ceph_release_features`).
-    func clientFeatures(at level: CephRelease) -> CephFeatures {
+    func clientFeatures(at release: CephRelease) -> CephFeatures {
         let steps: [(CephRelease, CephFeatures)] = [
             (.unknown, .crushTunables), (.dumpling, [.crushTunables2, .osdHashPsPool]),
             (.firefly, [.crushTunables3, .osdPrimaryAffinity, .osdCachePool]), (.hammer, .crushV4),
@@ -64,7 +65,7 @@ extension CephRelease {
             // These two add pg_upmap_primaries and MSR (multi-step retry) CRUSH rules.
             (.reef, .serverReef), (.squid, .crushMSR),
         ]
-        return steps.filter { $0.0 <= self && $0.0 <= level }.reduce(into: []) { $0.formUnion($1.1) }
+        return steps.filter { $0.0 <= self && $0.0 <= release }.reduce(into: []) { $0.formUnion($1.1) }
     }
 }
 
@@ -72,11 +73,11 @@ extension CephFeatures {
     /// The release that clients with these features are reported as, by monitors of release `level`
     /// (`ceph_release_from_features`). 16.2 reports nothing newer than luminous, and 20 nothing newer than
     /// squid.
-    package func namedRelease(at level: CephRelease) -> CephRelease {
+    package func namedRelease(at release: CephRelease) -> CephRelease {
         let known = (CephRelease.argonaut.rawValue...CephRelease.newest.rawValue).map(CephRelease.init)
-        let able = known.prefix { contains($0.clientFeatures(at: level)) }
-        guard let last = able.last?.clientFeatures(at: level) else { return .unknown }
-        return able.first { $0.clientFeatures(at: level) == last } ?? .unknown
+        let able = known.prefix { contains($0.clientFeatures(at: release)) }
+        guard let last = able.last?.clientFeatures(at: release) else { return .unknown }
+        return able.first { $0.clientFeatures(at: release) == last } ?? .unknown
     }
 }
 

@@ -10,7 +10,7 @@ final class ReplyCache {
 
     private struct Query: Hashable {
         let arguments: CommandArguments
-        let level: CephRelease
+        let release: CephRelease
         let version: UInt64
     }
 
@@ -26,7 +26,7 @@ final class ReplyCache {
         _ call: CommandCall, from service: any PaxosService, _ writer: () throws -> Writer
     ) throws -> RequestOutcome {
         let query = Query(
-            arguments: call.arguments, level: call.release,
+            arguments: call.arguments, release: call.release,
             version: service.lastCommitted)
         if let reply = replies[query] { return .reply(reply) }
         // Each background rendering holds a whole map in memory, so beyond the limit render synchronously.

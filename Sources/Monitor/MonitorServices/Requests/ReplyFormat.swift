@@ -7,17 +7,17 @@ package struct ReplyFormat: Sendable {
     /// The requested style; nil for plain text.
     var style: CephFormatter.Style?
     /// The release whose output format the reply uses.
-    var level: CephRelease
+    var release: CephRelease
 
-    package init(style: CephFormatter.Style?, level: CephRelease) {
-        (self.style, self.level) = (style, level)
+    package init(style: CephFormatter.Style?, release: CephRelease) {
+        (self.style, self.release) = (style, release)
     }
 
     /// Output in the requested format, or in `fallback` where that is plain text.
     func formatted(
         _ fallback: CephFormatter.Style, _ body: (inout CephFormatter) throws -> Void
     ) rethrows -> CommandReply {
-        var formatter = CephFormatter(style ?? fallback, level: level)
+        var formatter = CephFormatter(style ?? fallback, release: release)
         try body(&formatter)
         return CommandReply(output: formatter.output)
     }

@@ -43,25 +43,25 @@ package struct ExportedState {
 
     /// A store with the newest version of each map. The monitor creates the missing services when it starts.
     package func makeStore() throws -> any KeyValueReader {
-        let level = monMap.level
+        let release = monMap.release
         var changes = MonitorMkfs(monmap: monMap, keyring: nil).transaction
         changes.put(.joined, version: 1)
-        changes.putOnly(StorePrefix.monMap, monMap.epoch, monMap.encoded(level: level))
+        changes.putOnly(StorePrefix.monMap, monMap.epoch, monMap.encoded(level: release))
         changes.putOnly(StorePrefix.osdMap, osdMap.epoch, osdMapBytes, isFull: true)
         // A monitor requires the incremental of its newest epoch, but never applies it.
         let incremental = OSDMap.Incremental(epoch: osdMap.epoch, fsid: osdMap.fsid)
         changes.put(
             StorePrefix.osdMap, UInt64(osdMap.epoch),
             incremental.encodedWithCRC(features: osdMap.encodingFeatures).bytes)
-        changes.put(StorePrefix.creatingPGs, "creating", creatingPGs.encoded(level: level))
-        if let fsMap { changes.putOnly(StorePrefix.mdsMap, fsMap.epoch, fsMap.encoded(level: level)) }
-        if let mgrMap { changes.putOnly(StorePrefix.mgr, mgrMap.epoch, mgrMap.encoded(level: level)) }
-        let statistics = MgrStat(digest: digest, serviceMap: ServiceMap().encoded(level: level))
-        changes.putOnly(StorePrefix.mgrStat, 1, CephEncoder.encode(statistics, level: level))
+        changes.put(StorePrefix.creatingPGs, "creating", creatingPGs.encoded(level: release))
+        if let fsMap { changes.putOnly(StorePrefix.mdsMap, fsMap.epoch, fsMap.encoded(level: release)) }
+        if let mgrMap { changes.putOnly(StorePrefix.mgr, mgrMap.epoch, mgrMap.encoded(level: release)) }
+        let statistics = MgrStat(digest: digest, serviceMap: ServiceMap().encoded(level: release))
+        changes.putOnly(StorePrefix.mgrStat, 1, CephEncoder.encode(statistics, level: release))
         let auth = AuthFull(
             maxGlobalID: AuthFull.firstGlobalID, keys: KeyServerData(version: 1, secrets: keys.keys))
-        changes.putOnly(StorePrefix.auth, 1, CephEncoder.encode(auth, level: level), isFull: true)
-        changes.put(StorePrefix.auth, 1, CephEncoder.encode(AuthVersion(), level: level))
+        changes.putOnly(StorePrefix.auth, 1, CephEncoder.encode(auth, level: release), isFull: true)
+        changes.put(StorePrefix.auth, 1, CephEncoder.encode(AuthVersion(), level: release))
         for (key, value) in configKeys.sorted(by: { $0.key < $1.key }) {
             changes.put(StorePrefix.configKeys, key, ByteBuffer(cephText: value))
         }

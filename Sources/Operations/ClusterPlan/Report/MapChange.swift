@@ -25,12 +25,12 @@ struct MapChange: Sendable {
     static func all(from before: SandboxState, to after: SandboxState, configKeys: [ConfigKeyChange])
         -> [MapChange]
     {
-        let level = after.monMap.level
+        let release = after.monMap.release
         func compare<Map: CephDumpable & Equatable>(_ name: String, _ old: Map, _ new: Map) -> [MapChange] {
             guard old != new else { return [] }
             return ValueDifference.all(
-                from: essence(ValueTree(of: ComparedMap(old), level: level)),
-                to: essence(ValueTree(of: ComparedMap(new), level: level))
+                from: essence(ValueTree(of: ComparedMap(old), release: release)),
+                to: essence(ValueTree(of: ComparedMap(new), release: release))
             )
             .map { MapChange(map: name, difference: $0) }
         }

@@ -195,7 +195,7 @@ package struct ClusterReader {
             let source: String
         }
         var known = MonitorOptions()
-        known.level = session.client.monMap?.level ?? .newest
+        known.release = session.client.monMap?.release ?? .newest
         for name in hasManager ? session.client.monMap?.ranks ?? [] : [] {
             guard
                 let options = try? await json(

@@ -81,7 +81,7 @@ struct Diff: ParsableCommand {
 
     private func tree(_ version: UInt64, in versions: MapVersions) throws -> ValueTree {
         do {
-            return ValueTree(of: ComparedMap(try versions.map(map, version: version)), level: .newest)
+            return ValueTree(of: ComparedMap(try versions.map(map, version: version)), release: .newest)
         } catch let error as MapVersionError {
             throw ToolError.notFound(error.description)
         }

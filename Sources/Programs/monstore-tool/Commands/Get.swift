@@ -126,11 +126,11 @@ struct Get: ParsableCommand {
         let record: any CephRecord =
             try isDigest ? MgrStat.decode(from: value).digest : PGMap(storedIn: PGMapSource(reader: reader))
         guard readable || mapStyle != nil else {
-            return try write("pgmap", version: version ?? newest, record.encoded(level: store.level))
+            return try write("pgmap", version: version ?? newest, record.encoded(level: store.release))
         }
         var output = try Output(path: out)
         try output.write(
-            CephFormatter.format(record, as: mapStyle ?? .jsonPretty, named: "pgmap", level: store.level))
+            CephFormatter.format(record, as: mapStyle ?? .jsonPretty, named: "pgmap", release: store.release))
         try output.finish()
     }
 
@@ -142,12 +142,12 @@ struct Get: ParsableCommand {
         }
         var output = try Output(path: out)
         if readable || mapStyle != nil {
-            try MapText(name: name, value: value, level: store.level).write(
+            try MapText(name: name, value: value, release: store.release).write(
                 mapStyle, to: &output)
         } else {
             let bytes =
                 name == "crushmap"
-                ? try OSDMap.decode(from: value).crush.encoded(level: store.level) : value
+                ? try OSDMap.decode(from: value).crush.encoded(level: store.release) : value
             try output.write(bytes.readableBytesView)
         }
         try output.finish()

@@ -58,7 +58,7 @@ package struct Rescue {
     package var osdMapsFrom: String { osdMaps.newest.name }
 
     /// The release whose encodings are written.
-    package var level: CephRelease { max(monMap.minMonRelease, osdMap.requireOSDRelease, .pacific) }
+    package var release: CephRelease { max(monMap.minMonRelease, osdMap.requireOSDRelease, .pacific) }
 
     package init(_ inputs: Inputs) throws {
         self.inputs = inputs
@@ -155,10 +155,10 @@ package struct Rescue {
     /// Writes everything into an empty store.
     package func write(apply: (StoreTransaction) throws -> Void) throws {
         try osdMaps.write(apply: apply)
-        try apply(authKeys.transaction(level: level))
+        try apply(authKeys.transaction(release: release))
         for service in services {
             guard let source = service.store(in: inputs.old) else { continue }
-            try service.write(from: source, fsMap: filesystems.map, level: level, apply: apply)
+            try service.write(from: source, fsMap: filesystems.map, release: release, apply: apply)
         }
         if !services.contains(where: { $0.kind.service == StorePrefix.mgr }) {
             // Ceph's rebuild leaves first_committed out, which `check` reports as an error.
@@ -216,7 +216,7 @@ package struct Rescue {
             for (pool, _) in osdMap.pools { creating.createdPools.insert(pool) }
         }
         var transaction = StoreTransaction()
-        transaction.put(StorePrefix.creatingPGs, "creating", creating.encoded(level: level))
+        transaction.put(StorePrefix.creatingPGs, "creating", creating.encoded(level: release))
         try apply(transaction)
     }
 
@@ -249,7 +249,7 @@ package struct Rescue {
         let known = (inputs.old + inputs.leftOut).compactMap { $0.intactVersions(of: StorePrefix.monMap) }
         let next = (known.map(\.upperBound).max() ?? 0) &+ 1000
         map.epoch = UInt32(clamping: next)
-        transaction.put(StorePrefix.monMap, next, map.encoded(level: level))
+        transaction.put(StorePrefix.monMap, next, map.encoded(level: release))
         RescuedService.put(next...next, StorePrefix.monMap, in: &transaction)
         // Without it, mon_initial_members would decide again who the members are.
         transaction.put(.joined, version: 1)

@@ -155,14 +155,14 @@ package struct RescuedAuth {
     }
 
     /// Returns a transaction that stores the database as one new full version.
-    func transaction(level: CephRelease) -> StoreTransaction {
+    func transaction(release: CephRelease) -> StoreTransaction {
         let next = version &+ 1
         var full = state
         full.keys.version = next
         var transaction = StoreTransaction()
         transaction.put(
             StorePrefix.auth, next, CephEncoder.encode(AuthVersion([.globalID(max: state.maxGlobalID)])))
-        transaction.put(.full(StorePrefix.auth, next), full.encoded(level: level))
+        transaction.put(.full(StorePrefix.auth, next), full.encoded(level: release))
         transaction.put(.fullLatest(StorePrefix.auth), version: next)
         transaction.put(.firstCommitted(StorePrefix.auth), version: next)
         transaction.put(.lastCommitted(StorePrefix.auth), version: next)

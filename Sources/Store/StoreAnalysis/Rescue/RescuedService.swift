@@ -87,7 +87,7 @@ package struct RescuedService: Sendable {
     /// Copies all intact values.
     /// - Parameter fsMap: replaces the store's FSMap.
     func write(
-        from source: StoreSource, fsMap: FSMap, level: CephRelease, apply: (StoreTransaction) throws -> Void
+        from source: StoreSource, fsMap: FSMap, release: CephRelease, apply: (StoreTransaction) throws -> Void
     ) throws {
         for prefix in kind.others { try Self.copy(prefix, from: source, apply: apply) { _ in true } }
         switch kind.service {
@@ -97,7 +97,7 @@ package struct RescuedService: Sendable {
                 $0 == "mutes" || Self.counters.contains($0)
             }
         case StorePrefix.mgr, StorePrefix.mdsMap:
-            try apply(raised(source, fsMap, level))
+            try apply(raised(source, fsMap, release))
         case StorePrefix.log:
             guard let range = Self.logRange(in: source), let latest = Self.latestSummary(range, source) else {
                 return
@@ -124,14 +124,14 @@ package struct RescuedService: Sendable {
     }
 
     /// Copies only the newest map, with a far higher version. Daemons may have seen later maps, and would ignore lower ones.
-    private func raised(_ source: StoreSource, _ fsMap: FSMap, _ level: CephRelease) -> StoreTransaction {
+    private func raised(_ source: StoreSource, _ fsMap: FSMap, _ release: CephRelease) -> StoreTransaction {
         let next = version &+ 100_000
         var transaction = StoreTransaction()
         if kind.service == StorePrefix.mgr,
             var map = source.record(StoreKey(StorePrefix.mgr, "\(version)"), as: MgrMap.self)
         {
             map.epoch = UInt32(clamping: next)
-            transaction.put(StorePrefix.mgr, next, map.encoded(level: level))
+            transaction.put(StorePrefix.mgr, next, map.encoded(level: release))
         } else if kind.service == StorePrefix.mdsMap {
             var map = fsMap
             map.epoch = UInt32(clamping: next)
@@ -139,7 +139,7 @@ package struct RescuedService: Sendable {
                 filesystem.mdsMap.epoch = map.epoch
                 map.filesystems[id] = filesystem
             }
-            transaction.put(StorePrefix.mdsMap, next, map.encoded(level: level))
+            transaction.put(StorePrefix.mdsMap, next, map.encoded(level: release))
         }
         Self.put(next...next, kind.service, in: &transaction)
         return transaction

@@ -4,8 +4,8 @@ import Testing
 
 /// Tests each release's `mds_metric_t` numbers, including the one that `mds_inject_health_dummy` sends.
 @Suite struct MDSHealthTests {
-    private func code(_ type: UInt16, _ level: CephRelease) -> String {
-        MDSHealth.Metric(type: type, severity: .warning, message: "").code(at: level)
+    private func code(_ type: UInt16, _ release: CephRelease) -> String {
+        MDSHealth.Metric(type: type, severity: .warning, message: "").code(at: release)
     }
 
     @Test func `releases number the MDS health metrics differently`() {
@@ -19,6 +19,6 @@ import Testing
         #expect(
             (15...18).map { code($0, .tentacle) }
                 == ["MDS_CLIENTS_BROKEN_ROOTSQUASH", "MDS_ESTIMATED_REPLAY_TIME", "MDS_DUMMY", "???"])
-        for level in [CephRelease.pacific, .reef, .tentacle] { #expect(code(1, level) == "MDS_TRIM") }
+        for release in [CephRelease.pacific, .reef, .tentacle] { #expect(code(1, release) == "MDS_TRIM") }
     }
 }

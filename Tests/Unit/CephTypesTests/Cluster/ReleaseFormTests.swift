@@ -11,8 +11,9 @@ import Testing
 @Suite struct ReleaseFormTests {
     private func answer(_ path: String) throws -> String { trimmed(try ClusterFixtures.text("../\(path)")) }
 
-    private func dump<T: CephRecord>(_ type: T.Type, _ path: String, _ level: CephRelease) throws -> String {
-        CephFormatter.format(try ClusterFixtures.record("../\(path)", as: type), as: .json, level: level)
+    private func dump<T: CephRecord>(_ type: T.Type, _ path: String, _ release: CephRelease) throws -> String
+    {
+        CephFormatter.format(try ClusterFixtures.record("../\(path)", as: type), as: .json, release: release)
     }
 
     @Test(
@@ -21,23 +22,23 @@ import Testing
             ("reef", "1", "mon-dump", CephRelease.reef), ("tentacle", "1", "mon-dump", .tentacle),
             ("tentacle", "5", "mon-dump-5", .tentacle),
         ])
-    func monMaps(_ directory: String, _ version: String, _ name: String, _ level: CephRelease) throws {
+    func monMaps(_ directory: String, _ version: String, _ name: String, _ release: CephRelease) throws {
         let path = "\(directory)/monmap/\(version)"
-        let text = try dump(MonMap.self, path, level)
+        let text = try dump(MonMap.self, path, release)
         #expect(try text.dropLast() + #","quorum":[0]}"# == answer("\(directory)/answers/\(name).json"))
         let map: MonMap = try ClusterFixtures.record("../\(path)")
-        #expect(try trimmed(map.text(at: level)) == answer("\(directory)/answers/\(name).txt"))
+        #expect(try trimmed(map.text(at: release)) == answer("\(directory)/answers/\(name).txt"))
     }
 
     @Test(
         "File systems are printed as ceph fs dump prints them",
         arguments: [("reef", CephRelease.reef), ("tentacle", .tentacle)])
-    func fileSystems(_ directory: String, _ level: CephRelease) throws {
+    func fileSystems(_ directory: String, _ release: CephRelease) throws {
         #expect(
-            try dump(FSMap.self, "\(directory)/mdsmap/17", level)
+            try dump(FSMap.self, "\(directory)/mdsmap/17", release)
                 == answer("\(directory)/answers/fs-dump.json"))
         let map: FSMap = try ClusterFixtures.record("../\(directory)/mdsmap/17")
-        let text = String(cephBytes: CephFormatter.streamed(map.text(at: level).cephBytes))
+        let text = String(cephBytes: CephFormatter.streamed(map.text(at: release).cephBytes))
         #expect(try trimmed(text) == answer("\(directory)/answers/fs-dump.txt"))
     }
 
@@ -55,7 +56,7 @@ import Testing
         ])
     func gateways(_ version: String, _ group: String, _ rebalanced: UInt32, _ name: String) throws {
         let map: NVMeofMap = try ClusterFixtures.record("../tentacle/nvmeofgw/\(version)")
-        var formatter = CephFormatter(.json, level: .tentacle)
+        var formatter = CephFormatter(.json, release: .tentacle)
         formatter.object("common") { map.dump(Pair("gw", group), rebalanced: rebalanced, to: &$0) }
         #expect(try formatter.text == answer("tentacle/answers/\(name).json"))
     }
@@ -63,7 +64,7 @@ import Testing
     @Test(
         "Every value of a release's store re-encodes to the same bytes",
         arguments: [("reef", CephRelease.reef), ("tentacle", .tentacle)])
-    func values(_ directory: String, _ level: CephRelease) throws {
+    func values(_ directory: String, _ release: CephRelease) throws {
         let root = "\(ClusterFixtures.root)/../\(directory)"
         var prefixes: Set<String> = []
         for path in try FileManager.default.subpathsOfDirectory(atPath: root).sorted() {
@@ -72,7 +73,7 @@ import Testing
             let bytes = try ClusterFixtures.bytes("../\(directory)/\(path)")
             let key = try #require(parts[1].removingPercentEncoding)
             let record = try CephTypes.StoredValues.decode(bytes, prefix: parts[0], key: key)
-            #expect(record?.encoded(level: level) == bytes, "\(path)")
+            #expect(record?.encoded(level: release) == bytes, "\(path)")
             prefixes.insert(parts[0])
         }
         #expect(prefixes.count >= 9)
@@ -131,8 +132,8 @@ private struct Listed: SimpleRecord, Equatable {
 
     @Test("One field list decodes, encodes and dumps the fields of each release")
     func releases() throws {
-        for (level, version, second) in [(CephRelease.pacific, UInt8(4), "none"), (.reef, 5, "two")] {
-            let bytes = CephEncoder.encode(record, level: level)
+        for (release, version, second) in [(CephRelease.pacific, UInt8(4), "none"), (.reef, 5, "two")] {
+            let bytes = CephEncoder.encode(record, level: release)
             #expect(bytes.getInteger(at: 0) == version)
             let again = try CephDecoder.decode(Listed.self, from: bytes)
             #expect(again.second == second)
@@ -140,7 +141,7 @@ private struct Listed: SimpleRecord, Equatable {
         }
         #expect(CephFormatter.format(record, as: .json) == #"{"first":7,"third":["a"]}"#)
         #expect(
-            CephFormatter.format(Listed(), as: .json, level: .squid) == #"{"third":[],"second":"none"}"#)
+            CephFormatter.format(Listed(), as: .json, release: .squid) == #"{"third":[],"second":"none"}"#)
     }
 
     @Test("A simple record preserves the fields of a newer writer")

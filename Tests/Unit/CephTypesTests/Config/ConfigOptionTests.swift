@@ -85,10 +85,10 @@ struct ConfigOptionTests {
 
     @Test(arguments: [(CephRelease.reef, ["reef"]), (.tentacle, ["reef", "tentacle"])])
     func `a newer release has its own options and defaults`(
-        level: CephRelease, releases: [String]
+        release: CephRelease, releases: [String]
     ) throws {
         let real = try hashes(["help-hashes.txt"] + releases.map { "help-hashes-\($0).txt" })
-        let table = ConfigOptionTable.at(level)
+        let table = ConfigOptionTable.at(release)
         #expect(Set(table.sorted.map(\.name)) == Set(real.options.keys))
         for option in table.sorted {
             let hashes = ConfigFixtures.helpWithoutProse(option).map(ConfigFixtures.hash)

@@ -10,7 +10,7 @@ enum CrushFixtures {
     static let names = ["pacific-rich", "pacific-quorum", "reef-rich", "tentacle-rich"]
 
     /// The release at the beginning of a name.
-    static func level(of name: String) -> CephRelease {
+    static func release(of name: String) -> CephRelease {
         name.split(separator: "-").first.flatMap(CephRelease.init(name:)) ?? .pacific
     }
 

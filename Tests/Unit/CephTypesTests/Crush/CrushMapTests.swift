@@ -10,14 +10,14 @@ struct CrushMapTests {
     @Test("A real map re-encodes to its own bytes", arguments: CrushFixtures.names)
     func reencodes(_ name: String) throws {
         let bytes = try CrushFixtures.bytes(name)
-        #expect(try CrushMap.decode(from: bytes).encoded(level: CrushFixtures.level(of: name)) == bytes)
+        #expect(try CrushMap.decode(from: bytes).encoded(level: CrushFixtures.release(of: name)) == bytes)
     }
 
     @Test("A real map's dump is crushtool's, byte for byte", arguments: CrushFixtures.names)
     func dumps(_ name: String) throws {
         let text = CephFormatter.format(
             try CrushFixtures.map(name), as: .jsonPretty, named: "crush_map",
-            level: CrushFixtures.level(of: name))
+            release: CrushFixtures.release(of: name))
         // crushtool ends with an empty line.
         let expected = String(try CrushFixtures.text("\(name).json").dropLast())
         #expect(firstDifference(expected, text) == nil)
@@ -25,7 +25,7 @@ struct CrushMapTests {
 
     @Test("A real map's text is crushtool's, byte for byte", arguments: CrushFixtures.names)
     func decompiles(_ name: String) throws {
-        let text = try CrushFixtures.map(name).decompiled(at: CrushFixtures.level(of: name))
+        let text = try CrushFixtures.map(name).decompiled(at: CrushFixtures.release(of: name))
         #expect(firstDifference(try CrushFixtures.text("\(name).txt"), text) == nil)
     }
 
@@ -160,7 +160,7 @@ struct CrushMapTests {
     func corpusRoundTrip() throws {
         for object in try Corpus.objects(of: "CrushWrapper") {
             let newest = CorpusTests.written.first { object.version.hasPrefix($0.version) }
-            var features = CephFeatures.all(of: newest?.level ?? .pacific)
+            var features = CephFeatures.all(of: newest?.release ?? .pacific)
             // Kraken had no classes, and hammer no stable chooseleaf. Earlier releases had even fewer
             // tunables.
             if object.version.hasPrefix("11.") || object.version.hasPrefix("0.94") {

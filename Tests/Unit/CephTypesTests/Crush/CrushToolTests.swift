@@ -15,9 +15,9 @@ struct CrushToolTests {
         arguments: CrushTool.all, 0..<RandomMaps.count(usually: 3))
     func randomMaps(_ program: CephTool, _ seed: UInt64) throws {
         let tool = try ToolDirectory(program)
-        let level = program.level
+        let release = program.release
         defer { tool.remove() }
-        let text = RandomCrushText(seed: seed, level: level).text
+        let text = RandomCrushText(seed: seed, release: release).text
         try tool.write(text, to: "map.txt")
         try #require(
             try tool.run(["-c", "map.txt", "-o", "map.bin"]).status == 0,
@@ -25,14 +25,14 @@ struct CrushToolTests {
         let bytes = try tool.read("map.bin")
         let map = try CrushMap.decode(from: bytes)
         // Encode and decode the map, which since quincy gives all rules the same sizes.
-        let compiled = try CrushMap.decode(from: CrushMap(text: text).encoded(level: level))
+        let compiled = try CrushMap.decode(from: CrushMap(text: text).encoded(level: release))
         let (one, two) = (map.withoutStrayTreeNodes, compiled.withoutStrayTreeNodes)
         #expect(one == two, "map \(seed): \(differences(between: one, and: two))")
-        #expect(one.encoded(level: level) == two.encoded(level: level), "map \(seed)")
+        #expect(one.encoded(level: release) == two.encoded(level: release), "map \(seed)")
         let decompiled = try tool.run(["-d", "map.bin"]).output
-        #expect(firstDifference(decompiled, try map.decompiled(at: level)) == nil, "map \(seed)")
+        #expect(firstDifference(decompiled, try map.decompiled(at: release)) == nil, "map \(seed)")
         let dump = try tool.run(["-i", "map.bin", "--dump", "-f", "json"]).output
-        let ours = CephFormatter.format(map, as: .json, named: "crush_map", level: level)
+        let ours = CephFormatter.format(map, as: .json, named: "crush_map", release: release)
         #expect(firstDifference(dump, ours + "\n") == nil, "map \(seed)")
         try compareMappings(of: map, in: "map.bin", with: tool, seed: seed)
     }
@@ -108,19 +108,19 @@ struct CrushToolTests {
 
     /// The fixtures whose release's crushtool is available.
     private static let compilableFixtures = CrushFixtures.names.filter { name in
-        CrushTool.all.contains { $0.level == CrushFixtures.level(of: name) }
+        CrushTool.all.contains { $0.release == CrushFixtures.release(of: name) }
     }
 
     @Test("The text of a real map compiles to crushtool's bytes", arguments: compilableFixtures)
     func compilesRealText(_ name: String) throws {
-        let level = CrushFixtures.level(of: name)
-        let program = try #require(CrushTool.all.first { $0.level == level })
+        let release = CrushFixtures.release(of: name)
+        let program = try #require(CrushTool.all.first { $0.release == release })
         let tool = try ToolDirectory(program)
         defer { tool.remove() }
         let text = try CrushFixtures.text("\(name).txt")
         try tool.write(text, to: "map.txt")
         try #require(try tool.run(["-c", "map.txt", "-o", "map.bin"]).status == 0)
-        #expect(try CrushMap(text: text).encoded(level: level) == (try tool.read("map.bin")))
+        #expect(try CrushMap(text: text).encoded(level: release) == (try tool.read("map.bin")))
     }
 
     @Test("Maps that crushtool builds map as in crushtool", arguments: CrushBucket.Algorithm.allCases)

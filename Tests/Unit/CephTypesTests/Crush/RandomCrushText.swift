@@ -11,7 +11,7 @@ struct RandomCrushText {
     private var nextID = -1
     private let hasClasses: Bool
 
-    init(seed: UInt64, level: CephRelease = .pacific) {
+    init(seed: UInt64, release: CephRelease = .pacific) {
         random = SeededRandom(seed: seed)
         // Ceph cannot make shadow trees of uniform buckets with items.
         hasClasses = seed % 3 != 0
@@ -20,7 +20,7 @@ struct RandomCrushText {
         let racks = writeHostsAndRacks()
         writeBucket(type: "root", name: "root", members: racks)
         writeRules()
-        if level >= .squid { writeMultiStepRules() }
+        if release >= .squid { writeMultiStepRules() }
         if seed % 4 == 1 { writeChooseArgs() }
     }
 

@@ -66,11 +66,11 @@ import Testing
     func `Profiles are completed as the plug-ins do`(
         _ given: String, _ completed: String, _ chunks: Int, _ stripeWidth: Int
     ) throws {
-        let code = try ErasureCode(profile: profile(given), level: .pacific)
+        let code = try ErasureCode(profile: profile(given), release: .pacific)
         #expect(code.profile.inBraces == completed)
         #expect(code.chunks == chunks)
         #expect(code.dataChunks * code.chunkSize(stripeWidth: 4096 * code.dataChunks) == stripeWidth)
-        #expect(try ErasureCode(profile: code.profile, level: .pacific).profile == code.profile)
+        #expect(try ErasureCode(profile: code.profile, release: .pacific).profile == code.profile)
     }
 
     @Test(arguments: [
@@ -124,7 +124,7 @@ import Testing
         _ given: String, _ errno: Int32, _ words: String
     ) throws {
         let error = #expect(throws: ErasureCodeError.self) {
-            try ErasureCode(profile: profile(given), level: .pacific)
+            try ErasureCode(profile: profile(given), release: .pacific)
         }
         #expect(error?.errno == errno)
         #expect(error?.description == words)
@@ -137,27 +137,28 @@ import Testing
         ] {
             #expect(throws: ErasureCodeError.self) {
                 try ErasureCode(
-                    profile: profile("plugin=\(plugin) w=-8 d=-1 packetsize=-4 \(numbers)"), level: .pacific)
+                    profile: profile("plugin=\(plugin) w=-8 d=-1 packetsize=-4 \(numbers)"), release: .pacific
+                )
             }
         }
     }
 
     /// The values are those of Ceph 16.2.15, 18.2.7 and 20.2.4.
     @Test(arguments: [CephRelease.pacific, .reef, .tentacle])
-    func `Layers can be given explicitly`(_ level: CephRelease) throws {
+    func `Layers can be given explicitly`(_ release: CephRelease) throws {
         var given: CephMap<String, String> = [
             "plugin": "lrc", "mapping": "__DD__DD",
             "layers": #"[[ "_cDD_cDD", "" ],[ "cDDD____", "" ],[ "____cDDD", "" ],]"#,
             "crush-steps": #"[["choose","host",2],["chooseleaf","osd",4]]"#,
         ]
-        let code = try ErasureCode(profile: given, level: level)
+        let code = try ErasureCode(profile: given, release: release)
         #expect(code.dataChunks == 4 && code.chunks == 8 && code.chunkSize(stripeWidth: 16384) == 4096)
         #expect(
             code.ruleSteps.map { "\($0.isLeaf) \($0.type) \($0.count)" } == ["false host 2", "true osd 4"])
         #expect(code.profile["k"] == "-1" && code.profile["crush-failure-domain"] == "host")
         given["crush-steps"] = nil
         #expect(
-            try ErasureCode(profile: given, level: level).ruleSteps.map {
+            try ErasureCode(profile: given, release: release).ruleSteps.map {
                 "\($0.isLeaf) \($0.type) \($0.count)"
             }
                 == ["true host 0"])
@@ -182,7 +183,7 @@ import Testing
         var given: CephMap<String, String> = ["plugin": "lrc", "layers": layers]
         if !mapping.isEmpty { given["mapping"] = mapping }
         let error = #expect(throws: ErasureCodeError.self) {
-            try ErasureCode(profile: given, level: .pacific)
+            try ErasureCode(profile: given, release: .pacific)
         }
         #expect(error?.errno == errno && error?.description == words)
     }
@@ -194,10 +195,10 @@ import Testing
         #expect(rows.count > 100)
         for row in rows {
             let given = profile(row[0].replacingOccurrences(of: ",", with: " "))
-            for (level, expected) in zip([CephRelease.pacific, .tentacle], row.dropFirst()) {
-                let code = try? ErasureCode(profile: given, level: level)
+            for (release, expected) in zip([CephRelease.pacific, .tentacle], row.dropFirst()) {
+                let code = try? ErasureCode(profile: given, release: release)
                 let found = code.map { "\($0.chunks)/\($0.chunkSize(stripeWidth: 16384))" } ?? "refused"
-                #expect(found == expected, "\(row[0]) at \(level)")
+                #expect(found == expected, "\(row[0]) at \(release)")
             }
         }
     }

@@ -33,7 +33,7 @@ struct MapStore: CustomStringConvertible, Sendable {
     static let answered = fixtures.filter { $0.name.hasSuffix("-rich") && !$0.name.hasPrefix("nautilus") }
 
     /// The release of the store's encodings and recorded output. The nautilus store was dumped with 16.2.
-    var level: CephRelease {
+    var release: CephRelease {
         max(.pacific, name.split(separator: "-").first.flatMap(CephRelease.init(name:)) ?? .pacific)
     }
 

@@ -97,16 +97,16 @@ import Testing
                 + #""min_osd_pgs":66,"max_osd":1,"max_osd_pgs":66}"#)
     }
 
-    private func options(at level: CephRelease) -> OSDMap.HealthOptions {
+    private func options(at release: CephRelease) -> OSDMap.HealthOptions {
         var options = OSDMap.HealthOptions()
-        options.level = level
+        options.release = release
         return options
     }
 
     @Test func `An upgrade is complete when all OSDs support the new release and all earlier ones`() throws {
         var map = try MapStore.fixtures[0].last()
-        func summary(_ level: CephRelease) -> String? {
-            map.healthChecks(options(at: level)).checks["OSD_UPGRADE_FINISHED"]?.summary
+        func summary(_ release: CephRelease) -> String? {
+            map.healthChecks(options(at: release)).checks["OSD_UPGRADE_FINISHED"]?.summary
         }
         // An OSD of 16.2 has reef's bit, but not quincy's.
         #expect(map.requireOSDRelease == .pacific && summary(.tentacle) == nil)
@@ -117,8 +117,8 @@ import Testing
 
     @Test func `OSDs outside the public network are reported since 18`() throws {
         let map = try MapStore.fixtures[0].last()
-        func check(_ network: String, _ level: CephRelease = .reef) -> HealthCheck? {
-            var options = options(at: level)
+        func check(_ network: String, _ release: CephRelease = .reef) -> HealthCheck? {
+            var options = options(at: release)
             options.publicNetwork = network
             return map.healthChecks(options).checks["OSD_UNREACHABLE"]
         }
@@ -138,7 +138,7 @@ import Testing
 
     @Test func `Site weights may differ by a tenth since 20`() throws {
         let map = try MapStore.fixtures[0].last()
-        func summary(_ other: Float, _ level: CephRelease) throws -> String? {
+        func summary(_ other: Float, _ release: CephRelease) throws -> String? {
             var map = map
             map.stretchModeEnabled = true
             map.stretchModeBucket = try #require(map.crush.type(named: "datacenter"))
@@ -147,8 +147,8 @@ import Testing
                     osd, weight: weight, name: "osd.\(osd)",
                     at: ["root": "default", "datacenter": "dc\(osd)"])
             }
-            var options = options(at: level)
-            if level >= .tentacle { options.maxSiteWeightDelta = 0.1 }
+            var options = options(at: release)
+            if release >= .tentacle { options.maxSiteWeightDelta = 0.1 }
             let checks = map.healthChecks(options).checks
             return checks.first { $0.key.contains("WEIGHT") }.map { "\($0.key): \($0.value.summary)" }
         }

@@ -18,13 +18,13 @@ struct OSDMapToolTests {
         arguments: osdMapTools, 0..<RandomMaps.count(usually: 8))
     func randomMaps(_ program: CephTool, _ seed: UInt64) throws {
         let tool = try ToolDirectory(program)
-        let level = program.level
+        let release = program.release
         defer { tool.remove() }
         var random = SeededRandom(seed: seed)
         let count = Int.random(in: 4...40, using: &random)
         try tool.run(["--createsimple", "\(count)", "--with-default-pool", "--clobber", "map"])
         var editor = RandomMapEditor(map: try OSDMap.decode(from: tool.read("map")), random: random)
-        try editor.edit(level: level)
+        try editor.edit(release: release)
         let bytes = editor.map.encodedWithCRC(features: editor.map.encodingFeatures).bytes
         try tool.write(bytes, to: "map")
         let map = try OSDMap.decode(from: bytes)
@@ -39,7 +39,7 @@ struct OSDMapToolTests {
         func words(_ text: String) -> String { text.replacingOccurrences(of: " ", with: "\n") }
         func fields(_ text: String) -> String { text.replacingOccurrences(of: ",", with: ",\n") }
         let printed = try tool.run(["map", "--print"]).output
-        let text = map.printed(at: level)
+        let text = map.printed(at: release)
         #expect(printed == text, "map \(seed): \(firstDifference(words(printed), words(text)) ?? "")")
         // Since reef, the tool's JSON dump crashes on pools whose read balance it cannot compute.
         let dump = try tool.run(["map", "--dump", "json"])
@@ -48,7 +48,7 @@ struct OSDMapToolTests {
                 printed.contains("\n ERROR: ") || printed.contains("\n Warning: "),
                 "map \(seed): the dump failed")
         }
-        let ours = CephFormatter.format(map, as: .json, level: level)
+        let ours = CephFormatter.format(map, as: .json, release: release)
         #expect(
             dump.output == ours, "map \(seed): \(firstDifference(fields(dump.output), fields(ours)) ?? "")")
     }

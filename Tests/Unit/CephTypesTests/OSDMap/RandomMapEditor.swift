@@ -10,15 +10,15 @@ struct RandomMapEditor {
     private mutating func chance(_ share: Double) -> Bool { Double.random(in: 0..<1, using: &random) < share }
     private mutating func osd() -> Int32 { Int32.random(in: 0..<map.maxOSD, using: &random) }
 
-    /// - Parameter level: the release to build the map for.
-    mutating func edit(level: CephRelease) throws {
-        map.crush = try CrushMap(text: crushText(level))
-        map.requireOSDRelease = level
+    /// - Parameter release: the release to build the map for.
+    mutating func edit(release: CephRelease) throws {
+        map.crush = try CrushMap(text: crushText(release))
+        map.requireOSDRelease = release
         for osd in 0..<map.maxOSD { editOSD(osd) }
         for number in 2..<Int64.random(in: 3...6, using: &random) { addPool(number) }
-        if level >= .tentacle { optimizePools() }
+        if release >= .tentacle { optimizePools() }
         for (number, pool) in map.pools { addExceptions(number, pool) }
-        if level >= .reef { addLeaders() }
+        if release >= .reef { addLeaders() }
         for _ in 0..<Int.random(in: 0...40, using: &random) {
             let address = EntityAddress(
                 kind: .any, nonce: UInt32.random(in: 0...UInt32.max, using: &random),
@@ -34,7 +34,7 @@ struct RandomMapEditor {
     }
 
     /// Hosts of one to four devices below one root.
-    private mutating func crushText(_ level: CephRelease) -> String {
+    private mutating func crushText(_ release: CephRelease) -> String {
         var text = (0..<map.maxOSD).map { "device \($0) osd.\($0)\n" }.joined()
         text += "type 0 osd\ntype 1 host\ntype 11 root\n"
         var hosts: [(name: String, weight: Double)] = []
@@ -55,7 +55,7 @@ struct RandomMapEditor {
         text += " step chooseleaf firstn 0 type host\n step emit\n}\n"
         text += "rule ec {\n id 1\n type erasure\n min_size 2\n max_size 10\n step set_chooseleaf_tries 5\n"
         text += " step take default\n step choose indep 0 type osd\n step emit\n}\n"
-        guard level >= .squid else { return text }
+        guard release >= .squid else { return text }
         for (number, type) in [(2, "msr_firstn"), (3, "msr_indep")] {
             text += "rule msr\(number) {\n id \(number)\n type \(type)\n step take default\n"
             text += " step choosemsr 3 type host\n step choosemsr 2 type osd\n step emit\n}\n"

@@ -16,7 +16,7 @@ struct StoredMapTests {
             let bytes = store.incremental(epoch)
             let incremental = try OSDMap.Incremental.decode(from: bytes)
             #expect(incremental.verifiedCRC == true, "epoch \(epoch)")
-            #expect(incremental.encoded(level: store.level) == bytes, "epoch \(epoch)")
+            #expect(incremental.encoded(level: store.release) == bytes, "epoch \(epoch)")
             let again = incremental.encodedWithCRC(features: incremental.encodeFeatures)
             #expect(again.bytes == bytes && again.crc == incremental.crc, "epoch \(epoch)")
         }
@@ -68,8 +68,8 @@ struct StoredMapTests {
         let map = try store.last()
         #expect(
             firstDifference(
-                try MapStore.text("\(store.name).osdmap.txt"), map.printed(at: store.level)) == nil)
-        guard store.level == .pacific else { return }
+                try MapStore.text("\(store.name).osdmap.txt"), map.printed(at: store.release)) == nil)
+        guard store.release == .pacific else { return }
         let expected = try MapStore.text("\(store.name).osdmap.json")
         #expect(firstDifference(expected, CephFormatter.format(map, as: .json)) == nil)
     }
@@ -82,9 +82,9 @@ struct StoredMapTests {
         for epoch in store.epochs {
             try map.apply(try OSDMap.Incremental.decode(from: store.incremental(epoch)))
         }
-        let json = "\n" + CephFormatter.format(map, as: .json, level: store.level) + "\n"
+        let json = "\n" + CephFormatter.format(map, as: .json, release: store.release) + "\n"
         #expect(difference(from: try MapStore.text("\(store.name).osd-dump.json"), json, in: store) == nil)
-        let text = map.printed(at: store.level).split(separator: "\n").map { $0 + "\n" }.joined()
+        let text = map.printed(at: store.release).split(separator: "\n").map { $0 + "\n" }.joined()
         #expect(difference(from: try MapStore.text("\(store.name).osd-dump.txt"), text, in: store) == nil)
     }
 
@@ -96,7 +96,7 @@ struct StoredMapTests {
                 "}", with: "\n}"
             )
             .split(separator: "\n")
-            guard store.level == .tentacle else { return lines.joined(separator: "\n") }
+            guard store.release == .tentacle else { return lines.joined(separator: "\n") }
             func isBlocked(_ line: Substring) -> Bool {
                 line.hasPrefix("blocklist ") || line.hasPrefix("\"127.0.0.")
             }
@@ -133,7 +133,7 @@ struct StoredMapTests {
                 CephEncoder.encode(try SnapValue(try #require(SnapKey(key)), from: value)) == value, "\(key)")
         }
         for (key, value) in store.values(of: "mgrstat") {
-            #expect(try MgrStat.decode(from: value).encoded(level: store.level) == value, "mgrstat/\(key)")
+            #expect(try MgrStat.decode(from: value).encoded(level: store.release) == value, "mgrstat/\(key)")
         }
     }
 
@@ -142,7 +142,7 @@ struct StoredMapTests {
         let store = try #require(MapStore.fixtures.first { $0.name.hasPrefix(release) })
         let last = try #require(store.values(of: "mgrstat").max { (Int($0.key) ?? 0) < (Int($1.key) ?? 0) })
         let digest = try MgrStat.decode(from: last.value).digest
-        let ours = CephFormatter.format(digest, as: .json, level: store.level)
+        let ours = CephFormatter.format(digest, as: .json, release: store.release)
         #expect(try PGMapFixture.text("digest-\(release).json") == ours)
     }
 

@@ -8,9 +8,9 @@ import Testing
 @Suite struct FilesystemPoolTests {
     private static let levels: [CephRelease] = [.reef, .tentacle]
 
-    private func cluster(at level: CephRelease) throws -> FileSystemCluster {
+    private func cluster(at release: CephRelease) throws -> FileSystemCluster {
         let cluster = try FileSystemCluster()
-        cluster.monitor.monmap.minMonRelease = level
+        cluster.monitor.monmap.minMonRelease = release
         let first = try cluster.ask("fs new", ["fs_name": "a", "metadata": "m", "data": "d"])
         try #require(first.code == 0, "\(first.status)")
         return cluster
@@ -24,8 +24,8 @@ import Testing
                 + " application 'cephfs'")
     }
 
-    @Test(arguments: levels) func `two file systems share no pool`(_ level: CephRelease) throws {
-        let cluster = try cluster(at: level)
+    @Test(arguments: levels) func `two file systems share no pool`(_ release: CephRelease) throws {
+        let cluster = try cluster(at: release)
         func new(_ metadata: String, _ data: String, _ more: [String: CommandValue] = [:]) throws
             -> CommandReply
         {
@@ -61,9 +61,9 @@ import Testing
     }
 
     @Test(arguments: levels) func `reusing the pools of a removed file system requires force`(
-        _ level: CephRelease
+        _ release: CephRelease
     ) throws {
-        let cluster = try cluster(at: level)
+        let cluster = try cluster(at: release)
         _ = try cluster.ask("fs fail", ["fs_name": "a"])
         _ = try cluster.ask("fs rm", ["fs_name": "a", "yes_i_really_mean_it": .bool(true)])
         var command: [String: CommandValue] = ["fs_name": "c", "metadata": "m", "data": "d"]
@@ -74,8 +74,9 @@ import Testing
     }
 
     @Test(arguments: [CephRelease.pacific] + levels)
-    func `a file system that is up keeps its ranks when it is marked up again`(_ level: CephRelease) throws {
-        let cluster = try cluster(at: level)
+    func `a file system that is up keeps its ranks when it is marked up again`(_ release: CephRelease) throws
+    {
+        let cluster = try cluster(at: release)
         func set(_ variable: String, _ value: String) throws -> String {
             try cluster.ask("fs set", ["fs_name": "a", "var": .string(variable), "val": .string(value)])
                 .status
@@ -83,7 +84,7 @@ import Testing
         _ = try set("max_mds", "3")
         #expect(
             try set("down", "false")
-                == (level == .pacific ? "a marked up, max_mds = 3" : "a is already online"))
+                == (release == .pacific ? "a marked up, max_mds = 3" : "a is already online"))
         #expect(cluster.map.filesystem(named: "a")?.mdsMap.maxMDS == 3)
         #expect(try set("down", "true") == "a marked down. ")
         #expect(cluster.map.filesystem(named: "a")?.mdsMap.maxMDS == 0)

@@ -25,7 +25,7 @@ import Testing
         let cluster = try OSDCluster(osds: 1)
         try #require(try cluster.monitor.ask("osd setmaxosd", ["newmax": .int(3)]).code == 0)
         let text = cluster.monitor.services.osdMaps.reportParts().writer(
-            named: "report", ReplyFormat(style: .json, level: .pacific))().cephText
+            named: "report", ReplyFormat(style: .json, release: .pacific))().cephText
         let list = try #require(text.firstMatch(of: /"osd_metadata":\[(.*?)\]/)).1
         #expect(list.ranges(of: #""id":"#).count == 1)
     }

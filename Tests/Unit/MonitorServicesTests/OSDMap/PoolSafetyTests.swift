@@ -31,8 +31,8 @@ import Testing
     }
 
     @Test(arguments: [CephRelease.reef, .tentacle])
-    func `overriding a profile requires confirmation`(_ level: CephRelease) throws {
-        cluster.monitor.monmap.minMonRelease = level
+    func `overriding a profile requires confirmation`(_ release: CephRelease) throws {
+        cluster.monitor.monmap.minMonRelease = release
         #expect(
             try setProfile(["k=2", "m=2"], ["force": .bool(true)])
                 == "-1 overriding erasure code profile can be DANGEROUS; add --yes-i-really-mean-it to do it anyway"
@@ -71,14 +71,14 @@ import Testing
     }
 
     @Test(arguments: [CephRelease.reef, .tentacle])
-    func `deleting an erasure-coded pool deletes its own rule`(_ level: CephRelease) throws {
-        cluster.monitor.monmap.minMonRelease = level
+    func `deleting an erasure-coded pool deletes its own rule`(_ release: CephRelease) throws {
+        cluster.monitor.monmap.minMonRelease = release
         #expect(map.crush.rule(named: "ec") != nil)
         #expect(
             try ask(
                 "osd pool rm", ["pool": "ec", "pool2": "ec", "yes_i_really_really_mean_it": .bool(true)])
                 == "0 pool 'ec' removed")
-        #expect((map.crush.rule(named: "ec") == nil) == (level == .tentacle))
+        #expect((map.crush.rule(named: "ec") == nil) == (release == .tentacle))
         #expect(map.crush.rule(named: "ecow") != nil)
     }
 
@@ -129,8 +129,8 @@ import Testing
     }
 
     @Test(arguments: [CephRelease.pacific, .reef, .tentacle])
-    func `a new pool in a stretch cluster has replicas at both sites`(_ level: CephRelease) throws {
-        cluster.monitor.monmap.minMonRelease = level
+    func `a new pool in a stretch cluster has replicas at both sites`(_ release: CephRelease) throws {
+        cluster.monitor.monmap.minMonRelease = release
         #expect(
             try ask("osd crush rule create-replicated", ["name": "sites", "root": "default", "type": "host"])
                 .hasPrefix("0"))

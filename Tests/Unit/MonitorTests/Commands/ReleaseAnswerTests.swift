@@ -21,8 +21,8 @@ import Testing
     }
 
     @Test(arguments: [CephRelease.pacific, .reef, .tentacle])
-    func `since 18 keyring export and import print no status message`(_ level: CephRelease) throws {
-        let (monitor, _) = try TestEnvironment.newCluster(release: level)
+    func `since 18 keyring export and import print no status message`(_ release: CephRelease) throws {
+        let (monitor, _) = try TestEnvironment.newCluster(release: release)
         _ = try monitor.ask("auth add", ["entity": "client.a", "caps": .strings(["mon", "allow r"])])
         let one = try monitor.ask("auth export", ["entity": "client.a"])
         let answers = [
@@ -30,12 +30,13 @@ import Testing
         ]
         #expect(answers.map(\.code) == [0, 0, 0])
         let words = answers.map { String($0.status.prefix(11)) }
-        #expect(words == (level == .pacific ? ["export auth", "exported ma", "imported ke"] : ["", "", ""]))
+        #expect(
+            words == (release == .pacific ? ["export auth", "exported ma", "imported ke"] : ["", "", ""]))
     }
 
     @Test(arguments: [CephRelease.reef, .tentacle])
-    func `since 20 the status shows stretch mode`(_ level: CephRelease) throws {
-        let (monitor, _) = try TestEnvironment.newCluster(release: level)
+    func `since 20 the status shows stretch mode`(_ release: CephRelease) throws {
+        let (monitor, _) = try TestEnvironment.newCluster(release: release)
         func thirdLine() throws -> Substring {
             String(buffer: try monitor.ask("status").output).split(separator: "\n")[2]
         }
@@ -43,7 +44,7 @@ import Testing
         monitor.uncommittedMonMap.stretchModeEnabled = true
         #expect(try thirdLine().hasPrefix("    health: "))
         monitor.services.osdMaps.committed.stretchModeEnabled = true
-        #expect(try thirdLine().hasPrefix(level == .reef ? "    health: " : "    stretch_mode: ENABLED"))
+        #expect(try thirdLine().hasPrefix(release == .reef ? "    health: " : "    stretch_mode: ENABLED"))
     }
 
     @Test func `a monitor reports its uptime in milliseconds`() throws {
@@ -56,10 +57,12 @@ import Testing
     @Test(arguments: [
         (CephRelease.pacific, 2_449_958_747_317_026_820 as UInt64), (.tentacle, 2_451_647_607_914_708_996),
     ])
-    func `monitors require the same features of each other as ceph-mon`(_ level: CephRelease, _ bits: UInt64)
+    func `monitors require the same features of each other as ceph-mon`(
+        _ release: CephRelease, _ bits: UInt64
+    )
         throws
     {
-        let (monitor, _) = try TestEnvironment.newCluster(release: level)
+        let (monitor, _) = try TestEnvironment.newCluster(release: release)
         #expect(monitor.requiredFeatures.rawValue == bits)
     }
 

@@ -33,8 +33,8 @@ import Testing
     }
 
     private static func canOpen(_ map: MonMap, _ version: ProgramVersion) -> Bool {
-        features(of: version).isSuperset(of: map.requiredFeatures) && version.release >= map.level
-            && version.release.rawValue <= map.level.rawValue + 2
+        features(of: version).isSuperset(of: map.requiredFeatures) && version.release >= map.release
+            && version.release.rawValue <= map.release.rawValue + 2
     }
 
     private func vote(of host: Host, on map: MonMap) -> Voter {
@@ -61,12 +61,12 @@ import Testing
         let votes = hosts.map { vote(of: $0, on: map) }
         #expect(
             votes.allSatisfy {
-                $0.release >= map.level && $0.monFeatures.isSuperset(of: map.requiredFeatures)
+                $0.release >= map.release && $0.monFeatures.isSuperset(of: map.requiredFeatures)
             })
         guard !leader.runsCephMon else {
             return Self.raisedByCephMon(map, votes.map { ($0.release, $0.monFeatures) })
         }
-        return QuorumTerms(of: votes, at: map.level, required: map.requiredFeatures).raising(map)
+        return QuorumTerms(of: votes, at: map.release, required: map.requiredFeatures).raising(map)
     }
 
     private func initialMap(_ version: ProgramVersion) -> MonMap {
@@ -87,13 +87,14 @@ import Testing
     private func check(_ new: MonMap, after old: MonMap, _ hosts: [Host]) {
         let installed = hosts.compactMap(\.installed)
         let expected = Self.raisedByCephMon(old, installed.map { ($0.release, Self.features(of: $0)) })
-        let place = Comment(rawValue: "\(hosts) at \(old.level)")
+        let place = Comment(rawValue: "\(hosts) at \(old.release)")
         #expect(installed.allSatisfy { Self.canOpen(new, $0) }, place)
         if installed.count == hosts.count || hosts.contains(where: \.runsCephMon) {
             #expect(
-                new.level == expected.level && new.persistentFeatures == expected.persistentFeatures, place)
+                new.release == expected.release && new.persistentFeatures == expected.persistentFeatures,
+                place)
         } else {
-            #expect(new.level == old.level && new.persistentFeatures == old.persistentFeatures, place)
+            #expect(new.release == old.release && new.persistentFeatures == old.persistentFeatures, place)
         }
     }
 
@@ -164,7 +165,7 @@ import Testing
                 Host(runsCephMon: true, installed: Self.versions[6]),
                 Host(runsCephMon: false, installed: installed),
             ]
-            #expect(elect(hosts[cephMonLeads ? 0 : 1], of: hosts, on: start).level == .reef)
+            #expect(elect(hosts[cephMonLeads ? 0 : 1], of: hosts, on: start).release == .reef)
         }
     }
 }

@@ -11,18 +11,18 @@ import Testing
 
 @Suite struct StoreEngineHealthTests {
     private func warning(
-        level: CephRelease = .tentacle, replacing release: CephRelease? = nil, withCephMon: Bool = false,
+        release: CephRelease = .tentacle, replacing replaced: CephRelease? = nil, withCephMon: Bool = false,
         isLevelDB: Bool = true, engineOption: String? = nil
     ) throws -> HealthCheck? {
-        let (first, environment) = try TestEnvironment.newCluster(release: level)
+        let (first, environment) = try TestEnvironment.newCluster(release: release)
         first.shutDown()
         var options = MonitorOptions()
         if let engineOption { try options.set("mon_keyvaluedb", to: engineOption, at: .file) }
         let monitor = try TestEnvironment.start(
-            environment, options: options, program: MonitorProgram(newest: level, isCephMon: withCephMon))
+            environment, options: options, program: MonitorProgram(newest: release, isCephMon: withCephMon))
         let health = monitor.services.health
         if isLevelDB {
-            health.levelDBStore = LevelDBStoreNote(dataDirectory: "/data/mon", replacedRelease: release)
+            health.levelDBStore = LevelDBStoreNote(dataDirectory: "/data/mon", replacedRelease: replaced)
         }
         try environment.advance(by: .seconds(12))
         return health.report.checks.checks["MON_STORE_LEVELDB"]
@@ -32,14 +32,14 @@ import Testing
         let check = try #require(try warning(replacing: .tentacle))
         #expect(check.summary == "mon a has a LevelDB store that ceph-mon cannot open")
         #expect(check.detail.first?.contains("monstore-tool /data/mon convert --to rocksdb") == true)
-        #expect(try warning(level: .reef, withCephMon: true) != nil)
+        #expect(try warning(release: .reef, withCephMon: true) != nil)
     }
 
     @Test func `a store is not reported if ceph-mon opens it, if there is none, or if LevelDB was chosen`()
         throws
     {
         #expect(try warning(replacing: .tentacle, isLevelDB: false) == nil)
-        #expect(try warning(level: .pacific, replacing: .pacific, withCephMon: true) == nil)
+        #expect(try warning(release: .pacific, replacing: .pacific, withCephMon: true) == nil)
         #expect(try warning() == nil)
         #expect(try warning(replacing: .tentacle, engineOption: "leveldb") == nil)
     }

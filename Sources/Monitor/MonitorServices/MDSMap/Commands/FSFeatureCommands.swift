@@ -96,13 +96,13 @@ struct FSFeatureCommands: MDSMapCommands {
         }
     }
 
-    private func clientFeature(_ text: String, at level: CephRelease) throws -> Int {
+    private func clientFeature(_ text: String, at release: CephRelease) throws -> Int {
         guard !text.isEmpty else { throw CommandError(.invalid, "Missing feature id/name") }
-        if let bit = FSFeatures.bit(named: text, at: level) { return bit }
+        if let bit = FSFeatures.bit(named: text, at: release) { return bit }
         guard let number = try? CephNumberText.int32(text) else {
             throw CommandError(.invalid, "Invalid feature name: \(text)")
         }
-        guard FSFeatures.names(at: level).indices.contains(Int(number)) else {
+        guard FSFeatures.names(at: release).indices.contains(Int(number)) else {
             throw CommandError(.invalid, "Invalid feature id: \(number)")
         }
         return Int(number)

@@ -16,7 +16,7 @@ struct OSDMapReadCommands: OSDMapCommands {
         },
         cachedRead("osd dump") { handler, call in
             let (map, form) = (try handler.shownMap(call), call.form)
-            return { form.reply(plain: map.printed(at: form.level)) { $0.dump("osdmap", map) }.byLines() }
+            return { form.reply(plain: map.printed(at: form.release)) { $0.dump("osdmap", map) }.byLines() }
         },
         read("osd ls") { handler, call in
             _ = try handler.chosenMap(call)

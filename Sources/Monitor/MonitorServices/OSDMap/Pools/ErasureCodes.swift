@@ -27,10 +27,10 @@ final class ErasureCodes: OSDMapComponent {
     func code(of profile: CephMap<String, String>) throws -> ErasureCode {
         do {
             let code = try ErasureCode(
-                profile: profile, directory: settings.pluginDirectory, level: context.release)
+                profile: profile, directory: settings.pluginDirectory, release: context.release)
             // OSDs can be newer than the monitors' release, and the plug-ins of 20.2 load fewer profiles.
             if context.release < .tentacle, hasTentacleOSDs {
-                _ = try ErasureCode(profile: profile, level: .tentacle)
+                _ = try ErasureCode(profile: profile, release: .tentacle)
             }
             return code
         } catch {

@@ -15,14 +15,14 @@ struct PoolChange {
         "csum_max_block", "csum_min_block",
     ]
 
-    init(_ variable: String, _ text: String, isSure: Bool, at level: CephRelease) {
+    init(_ variable: String, _ text: String, isSure: Bool, at release: CephRelease) {
         self.variable = variable
         self.text = text
         self.isSure = isSure
         integer = Result { () throws(CephNumberText.Failure) -> Int64 in
             if variable == "target_max_objects" { return try CephNumberText.count(text) }
             return Self.byteVariables.contains(variable)
-                ? try CephNumberText.bytes(CephNumberText.withShortUnit(text, at: level))
+                ? try CephNumberText.bytes(CephNumberText.withShortUnit(text, at: release))
                 : try CephNumberText.integer(text)
         }
         float = Result { () throws(CephNumberText.Failure) -> Double in try CephNumberText.double(text) }

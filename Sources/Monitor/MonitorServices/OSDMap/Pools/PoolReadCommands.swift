@@ -39,7 +39,7 @@ struct PoolReadCommands: OSDMapCommands {
             }
         }
         return {
-            form.reply(plain: committed.printedPools(at: form.level).map { $0 + "\n" }.joined() + "\n") {
+            form.reply(plain: committed.printedPools(at: form.release).map { $0 + "\n" }.joined() + "\n") {
                 committed.dumpPools(to: &$0, numberedAs: "pool_id")
             }
         }

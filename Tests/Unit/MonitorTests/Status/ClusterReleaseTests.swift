@@ -9,7 +9,7 @@ import Testing
 @testable import MonitorServices
 
 /// Tests the release whose encodings a cluster's monitors write: its initial value, and upgrades.
-@Suite struct LevelTests {
+@Suite struct ClusterReleaseTests {
     private func voter(_ program: MonitorProgram) -> Voter {
         let marker: CephMap<String, String> = program.isCephMon ? [:] : [MonitorProgram.metadataKey: "x"]
         return Voter(
@@ -17,9 +17,9 @@ import Testing
             metadata: marker)
     }
 
-    private func terms(_ releases: [CephRelease?], at level: CephRelease) -> QuorumTerms {
+    private func terms(_ releases: [CephRelease?], at release: CephRelease) -> QuorumTerms {
         let voters = releases.map { voter($0.map { MonitorProgram(newest: $0, isCephMon: true) } ?? .own) }
-        return QuorumTerms(of: voters, at: level)
+        return QuorumTerms(of: voters, at: release)
     }
 
     @Test func `the oldest ceph-mon in the quorum limits the cluster's release`() {
@@ -38,18 +38,19 @@ import Testing
     @Test(arguments: [CephRelease.unknown, .reef, .tentacle])
     func `a new cluster starts at the release given to mkfs`(release: CephRelease) throws {
         let (monitor, environment) = try TestEnvironment.newCluster(release: release)
-        let level = max(release, .pacific)
-        #expect(monitor.monmap.minMonRelease == level)
-        #expect(monitor.monmap.persistentFeatures == .supported(by: level))
-        #expect(monitor.osdMap.requireOSDRelease == level)
+        let expected = max(release, .pacific)
+        #expect(monitor.monmap.minMonRelease == expected)
+        #expect(monitor.monmap.persistentFeatures == .supported(by: expected))
+        #expect(monitor.osdMap.requireOSDRelease == expected)
         #expect(
             environment.files["min_mon_release"] == nil
-                || environment.files["min_mon_release"] == "\(level)\n")
+                || environment.files["min_mon_release"] == "\(expected)\n")
         #expect(
-            (environment.memory.value(of: StoreKey("logm", "cluster/00000000")) != nil) == (level >= .quincy))
+            (environment.memory.value(of: StoreKey("logm", "cluster/00000000")) != nil)
+                == (expected >= .quincy))
         monitor.shutDown()
         let again = try TestEnvironment.start(environment)
-        #expect(again.member.featureRequirements.store.hasSameFeatures(as: .monitorSupported(by: level)))
+        #expect(again.member.featureRequirements.store.hasSameFeatures(as: .monitorSupported(by: expected)))
     }
 
     @Test func `an operator raises the release of a swift-ceph-mon cluster, and its log is converted`() throws
