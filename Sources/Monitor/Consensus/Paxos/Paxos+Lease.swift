@@ -11,7 +11,8 @@ import CephMessages
 ///
 /// A lease promise has nothing to do with the promise to follow a proposal number.
 extension Paxos {
-    /// Whether this monitor holds a lease. In a quorum that confirms reads, whether it has every commit of that quorum.
+    /// Whether this monitor can be sure that it has every commit of its quorum. With Ceph's leases, that takes a valid lease.
+    /// A quorum that confirms reads, or has a single member, needs no lease for it.
     var isLeaseValid: Bool {
         let needsLease = member.mode.usesLeases && member.quorum.count > 1
         if !needsLease {
@@ -33,12 +34,15 @@ extension Paxos {
         // This peon's reply lets the leader serve reads for one period. Suppose that the leader and another peon are
         // then cut off together. At the end of that period, the leader can still give the other peon a lease for a
         // second period. That matters only if the remaining monitors are a majority, and can elect a new leader.
-        let canMajoritySpareTwo = member.monmap.count - member.monmap.majority >= 2
-        let periods = member.isPeon && canMajoritySpareTwo ? 2 : 1
-        leasePromise.extend(until: environment.monotonicTime + member.tunables.lease * periods)
+        let spareMonitors = member.monmap.count - member.monmap.majority
+        let needsSecondPeriod = member.isPeon && spareMonitors >= 2
+        let periods = needsSecondPeriod ? 2 : 1
+        let duration = member.tunables.lease * periods
+        leasePromise.extend(until: environment.monotonicTime + duration)
     }
 
-    /// How much longer leases that depend on this monitor may remain valid, and the ranks that hold no such lease.
+    /// The rest of the lease promise: how much longer leases that depend on this monitor may remain valid, and the ranks that
+    /// hold no such lease.
     var remainingPromise: (time: Duration, released: Set<Int>) {
         // No lease depends on a monitor that has never followed a leader, as in a new cluster.
         if acceptedPN == 0, lastCommitted == 0 {
@@ -79,17 +83,18 @@ extension Paxos {
         for peon in member.quorumPeers { member.send(lease, toRank: peon) }
         // Confirmations of reads have no timer for lost messages, so they are requested again with each lease.
         reads.repeatConfirmationRequests()
+        // Renewals are more frequent than this timeout, so it would never expire if each of them restarted it.
         if !timers.leaseAck.isRunning {
             timers.leaseAck.start(after: tunables.leaseAckTimeout) { [self] in leaseAckTimedOut() }
         }
         timers.renewal.start(after: tunables.leaseRenewInterval) { [self] in
-            // During a round, the renewal is left to ``renewAfterCommit()``.
+            // During a round, the renewal is left to ``renewLeasesAfterCommit()``.
             if isActive { extendLease() }
         }
     }
 
     /// Replaces the leases that the peons gave up to accept a value, or makes up for a renewal that the round has prevented.
-    func renewAfterCommit() {
+    func renewLeasesAfterCommit() {
         let hasMissedRenewal = !timers.renewal.isRunning
         if member.mode.usesLeases || hasMissedRenewal { extendLease() }
     }
@@ -99,6 +104,7 @@ extension Paxos {
         if message.featureMap.readableBytes > 0 { featureMaps[rank] = message.featureMap }
         leaderLeases.noteAcknowledgement(from: rank, stamp: message.leaseTimestamp)
         if leaderLeases.haveAllReplied { timers.leaseAck.cancel() }
+        // The acknowledgement may have extended the leader's own lease.
         if isReadable() { wakeReadableWaiters() }
     }
 

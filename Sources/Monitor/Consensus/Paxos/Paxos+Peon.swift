@@ -46,7 +46,7 @@ extension Paxos {
         }
         // A promise holds even after its leader is gone. A later leader may not have seen a value that is
         // accepted under a lower proposal number, so two members could commit different values as the same
-        // version.
+        // version. The guards above rule that out, and this check protects against a mistake in a later change.
         guard
             member.require(
                 message.pn >= acceptedPN, "a value is accepted under the highest number that was promised",
@@ -84,6 +84,7 @@ extension Paxos {
         else { return }
         var reply = message(.accept)
         reply.pn = begin.pn
+        // The acceptance may count only in the quorum in which the value was proposed.
         reply.epoch = begin.epoch
         extendLeasePromise()
         member.send(reply, toRank: rank)
@@ -133,8 +134,10 @@ extension Paxos {
         }
         guard let first = missing.first else { return done(false) }
         let newLast = lastCommitted + UInt64(missing.count)
-        let followsWithoutGap = first.key == lastCommitted + 1 && missing.last?.key == newLast
-        guard followsWithoutGap else {
+        // The values are sorted by version, so they have no gap if both ends are where their count puts them.
+        let startsWithNextVersion = first.key == lastCommitted + 1
+        let hasNoGap = missing.last?.key == newLast
+        guard startsWithNextVersion, hasNoGap else {
             environment.log(
                 1, .paxos, "ignoring values from \(first.key), which do not follow \(lastCommitted)")
             return done(false)
@@ -159,6 +162,7 @@ extension Paxos {
             return member.fail("cannot decode a value that the quorum has committed: \(error)")
         }
         if member.isPeon {
+            // The version of the round is committed, so the peon no longer needs the value that it accepted.
             round = PaxosRound()
         } else {
             // A leader lacks only values that another leader has committed.

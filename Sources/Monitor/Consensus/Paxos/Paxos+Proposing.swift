@@ -12,12 +12,13 @@ extension Paxos {
         proposals.add(transaction, finisher: finisher)
     }
 
-    /// Proposes the pending changes now, or as soon as the current round is over.
+    /// Proposes the queued changes in this turn, or as soon as the current round is over.
     package func triggerPropose() {
         guard mayBeginRound, !proposals.isEmpty, member.isLeader else { return }
+        // The proposal waits for the end of the turn, so that all changes of this turn share one round.
         member.delegate.atEndOfTurn(.propose) { [self] in
             // The rest of the turn may have begun a round, or ended the quorum.
-            if mayBeginRound, !proposals.isEmpty { proposePending() }
+            if mayBeginRound, !proposals.isEmpty { proposeQueuedChanges() }
         }
     }
 
@@ -29,7 +30,7 @@ extension Paxos {
         pace.slowDown(at: environment.monotonicTime)
     }
 
-    private func proposePending() {
+    private func proposeQueuedChanges() {
         // A member stores only one accepted, uncommitted value. A second round would overwrite the first
         // value on some members while others commit it.
         guard
@@ -59,7 +60,7 @@ extension Paxos {
         }
         let version = lastCommitted + 1
         // A committed version may already have been applied, acknowledged and copied, so it is never proposed
-        // again.
+        // again. The check cannot fail as the code stands, and protects against a mistake in a later change.
         guard
             member.require(
                 version > lastCommitted, "a new value has a new version",
@@ -94,16 +95,17 @@ extension Paxos {
     /// Adds `first_committed` to the very first value, unless the value is a re-proposal that already sets
     /// it.
     private func markedAsFirst(_ value: ByteBuffer) -> ByteBuffer {
-        var transaction = StoreTransaction()
-        transaction.put(.firstCommitted(StorePrefix.paxos), version: 1)
+        var mark = StoreTransaction()
+        mark.put(.firstCommitted(StorePrefix.paxos), version: 1)
         guard let changes = try? CephDecoder.decode(StoreTransaction.self, from: value) else {
             member.fail("a proposed value is not a transaction")
             return value
         }
-        let isMarked = changes.operations.first == transaction.operations.first
+        let isMarked = changes.operations.first == mark.operations.first
         if isMarked { return value }
-        transaction.append(changes)
-        return CephEncoder.encode(transaction)
+        var marked = mark
+        marked.append(changes)
+        return CephEncoder.encode(marked)
     }
 
     /// The transaction with which a member accepts a value.
@@ -117,6 +119,7 @@ extension Paxos {
 
     /// Counts a peon's acceptance of the current round's value (`handle_accept`).
     func handleAccept(_ message: MMonPaxos, from rank: Int) {
+        // An acceptance matters only during a round. Once the commit is being written, it can only be a duplicate.
         guard isUpdating || isWriting else { return }
         guard message.pn == acceptedPN else {
             return environment.log(10, .paxos, "ignoring accept with old pn \(message.pn)")
@@ -135,7 +138,9 @@ extension Paxos {
         let now = environment.monotonicTime
         // The commit also waits until the leases of earlier quorums have expired.
         guard now >= noCommitBefore else {
-            return timers.commit.start(after: noCommitBefore - now) { [self] in commitIfAccepted() }
+            let delay = noCommitBefore - now
+            timers.commit.start(after: delay) { [self] in commitIfAccepted() }
+            return
         }
         guard requireSafeCommit(at: now) else { return }
         timers.accept.cancel()
@@ -183,7 +188,8 @@ extension Paxos {
         }
     }
 
-    /// The operations that the round's value applies to the store.
+    /// The operations that the round's value applies to the store. A value also carries marks of forwarded requests, which
+    /// the delegate records and removes on both paths.
     private func takeChangesOfRound() throws -> StoreTransaction {
         // A leader that has built the value still has its transaction, and need not decode it.
         if let built = round.takeChanges() {
@@ -208,12 +214,12 @@ extension Paxos {
         announceCommit(version)
         let started = round.started
         pace.noteRound(from: started, to: environment.monotonicTime)
-        if member.quorum.count > 1 { renewAfterCommit() }
+        if member.quorum.count > 1 { renewLeasesAfterCommit() }
         round = PaxosRound()
         let result = refreshServices()
         guard result != .failed else { return }
         counters.commitLatency.add(environment.monotonicTime - started)
-        for finisher in proposals.takeCommitted() { finisher(.ready) }
+        for finisher in proposals.takeFinishersOfRound() { finisher(.ready) }
         // Requests that changed the monmap get their replies before the change dissolves the quorum.
         if result == .mustBootstrap { return member.bootstrap() }
         // A finisher may have ended the quorum.
@@ -246,7 +252,8 @@ extension Paxos {
         guard member.isLeader, !isTrimming, lastCommitted >= firstCommitted else { return }
         let tunables = member.tunables
         let logLength = lastCommitted - firstCommitted
-        guard logLength > tunables.paxosMin &+ tunables.paxosTrimMin else { return }
+        let trimThreshold = tunables.paxosMin &+ tunables.paxosTrimMin
+        guard logLength > trimThreshold else { return }
         // While a monitor is away because of a slow disk, the log may grow to ten times `paxos_min`. That spares the
         // monitor a full sync, which would delay its return. The length is divided, because a product could overflow.
         let isSlowMonitorAway = !member.abstainingRanks.isEmpty
@@ -276,7 +283,7 @@ extension Paxos {
         transaction.put(.firstCommitted(StorePrefix.paxos), version: newFirst)
         if member.tunables.compactOnTrim {
             // The range begins one version early, as in Ceph. In a repaired store, `first_committed` can be 0.
-            let start = max(firstCommitted, 1) - 1
+            let start = firstCommitted > 0 ? firstCommitted - 1 : 0
             transaction.compact(StorePrefix.paxos, from: String(start), to: String(newFirst))
         }
         isTrimming = true

@@ -31,6 +31,7 @@ extension Paxos {
             repropose(uncommitted.value)
         } else if hasUnsyncedCommit {
             // This store is the only one now, so its last commits as a peon must be durable before they are served.
+            // The sync of an empty write covers all earlier writes.
             hasUnsyncedCommit = false
             writer.write(StoreTransaction(), sync: true) { [self] in finishRound() }
         } else {
@@ -81,7 +82,7 @@ extension Paxos {
                 request.pn = number
                 member.send(request, toRank: peer)
             }
-            // As in Ceph, the leader's own sync does not count against the peons.
+            // As in Ceph, the timeout starts after the leader's own sync, so that the peons get all of it.
             timers.collect.start(after: member.tunables.acceptTimeout) { [self] in collectTimedOut() }
         }
     }
@@ -141,7 +142,10 @@ extension Paxos {
     }
 
     /// Whether a peer's log has the next version that this monitor needs. Otherwise only a store sync can help.
-    private func canCatchUp(fromLogStartingAt first: UInt64) -> Bool { first <= lastCommitted &+ 1 }
+    private func canCatchUp(fromLogStartingAt first: UInt64) -> Bool {
+        let nextVersion = lastCommitted &+ 1
+        return first <= nextVersion
+    }
 
     /// Builds the reply to `collect`. It is a promise if it has the leader's proposal number, and a refusal if it has a
     /// higher one.
@@ -178,6 +182,7 @@ extension Paxos {
 
     /// Handles a peon's reply to `collect` (`handle_last`).
     func handleLast(_ message: MMonPaxos, from rank: Int) {
+        // A reply that has waited for a write returns here, and recovery or the quorum may have ended in the meantime.
         guard state == .recovering, member.isLeader, message.epoch == member.electionEpoch else { return }
         // The write of the leader's own proposal number may still be in progress.
         if writer.isBusy {
@@ -200,6 +205,7 @@ extension Paxos {
     }
 
     private func countPromise(_ message: MMonPaxos, from rank: Int) {
+        // Recovery may have ended while the reply's values were written.
         guard state == .recovering else { return }
         if let peer = peerThatNeedsStoreSync {
             environment.log(
@@ -213,7 +219,8 @@ extension Paxos {
         // A lower number answers an earlier `collect`.
         guard message.pn == acceptedPN else { return }
         let isNew = recovery.addPromise(message, from: rank, lastCommitted: lastCommitted)
-        if isNew, recovery.promisedBy == member.quorum { finishRecovery() }
+        guard isNew else { return }
+        if recovery.promisedBy == member.quorum { finishRecovery() }
     }
 
     /// The first peer that lacks a version that this monitor has trimmed, and so cannot catch up from this monitor's log.
@@ -251,7 +258,7 @@ extension Paxos {
         }
         state = .refresh
         guard refreshOrLeaveQuorum() else { return }
-        for finisher in proposals.takeCommitted() { finisher(.ready) }
+        for finisher in proposals.takeFinishersOfRound() { finisher(.ready) }
         // A finisher may have ended the quorum.
         guard state == .refresh else { return }
         extendLease()

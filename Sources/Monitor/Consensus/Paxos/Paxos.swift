@@ -158,6 +158,11 @@ package final class Paxos {
         acceptedPN = try store.version(.acceptedPN) ?? 0
         lastCommitted = try store.version(.lastCommitted(StorePrefix.paxos)) ?? 0
         firstCommitted = try store.version(.firstCommitted(StorePrefix.paxos)) ?? 0
+        try checkLog()
+    }
+
+    /// Throws if the bounds of the log, or its newest value, are corrupt.
+    private func checkLog() throws {
         guard firstCommitted <= lastCommitted else {
             throw MonitorStartError(
                 "paxos/first_committed is \(firstCommitted), above paxos/last_committed, \(lastCommitted)")
@@ -188,7 +193,10 @@ package final class Paxos {
     /// Whether this monitor has every value that an earlier quorum may have committed. On a peon, the last of those values
     /// may be only accepted so far. A leader that is still committing such a value, as in `updatingPrevious`, has not recovered.
     var hasRecovered: Bool {
-        guard lastCommitted > 0, member.isInQuorum else { return false }
+        guard member.isInQuorum else { return false }
+        // A new cluster has no state to serve before its first commit.
+        guard lastCommitted > 0 else { return false }
+        // `refresh` does not count, because the services have not finished reading the newest commit.
         return state == .active || state == .updating || state == .writing
     }
 
@@ -203,8 +211,10 @@ package final class Paxos {
         guard isReadable(), member.areMembersResponsive else { return false }
         if isActive { return true }
         // A round is overdue once it has lasted twice as long as the previous one, and longer than a silent member is given.
-        let roundTimeout = max(member.tunables.silenceTimeout, pace.roundTime * 2)
-        return environment.monotonicTime - round.started < roundTimeout
+        let twicePreviousRound = pace.roundTime * 2
+        let roundTimeout = max(member.tunables.silenceTimeout, twicePreviousRound)
+        let timeSoFar = environment.monotonicTime - round.started
+        return timeSoFar < roundTimeout
     }
 
     // MARK: Waiting
@@ -221,6 +231,7 @@ package final class Paxos {
 
     /// Generates and promises a proposal number above `floor` and above all that this monitor has seen. The last
     /// two digits are the rank, so no other monitor generates the same number (`get_new_proposal_number`).
+    /// The promise is only in memory, so the caller must store it before it sends the number.
     func promiseNewNumber(above floor: UInt64) -> UInt64 {
         let highest = max(lastPN, acceptedPN, floor)
         // The arithmetic wraps, so that a corrupt number from the store or from a peer cannot cause a trap.
@@ -267,6 +278,7 @@ package final class Paxos {
         let began = environment.monotonicTime
         defer { counters.refreshLatency.add(environment.monotonicTime - began) }
         let result = member.delegate.didCommit(changes)
+        // A scrub compares the stores at one version, and may have waited for this commit.
         if result != .failed { member.versionCommitted() }
         return result
     }
@@ -283,12 +295,13 @@ package final class Paxos {
     /// Handles a Paxos message from another monitor.
     func receive(_ message: MMonPaxos, from rank: Int) {
         guard member.isInQuorum else { return }
-        guard message.epoch <= member.electionEpoch else {
+        // A later epoch means that this monitor has missed an election.
+        if message.epoch > member.electionEpoch {
             environment.log(5, .mon, "a peer is in a later election epoch, bootstrapping")
             return member.bootstrap()
         }
         // A message of an earlier epoch belongs to a quorum that no longer exists.
-        guard message.epoch == member.electionEpoch else { return }
+        if message.epoch < member.electionEpoch { return }
         guard !member.isLeavingQuorum else { return }
         member.heard(from: rank)
         // The version is noted before a write can hold the message back, because forwarded replies that arrive in the
@@ -337,6 +350,7 @@ package final class Paxos {
     func startTerm() {
         timers.cancelAll()
         resetLeases()
+        // The leader's lease runs from the start of the term, so leases depend on this monitor before its first reply.
         leasePromise.join(member.quorumNames)
         extendLeasePromise()
         round = PaxosRound()

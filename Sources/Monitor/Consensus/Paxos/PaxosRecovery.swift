@@ -68,9 +68,10 @@ struct PaxosRecovery {
 
     /// The value that the leader must propose as `version` before any new one; nil if no member has one.
     func valueToRepropose(as version: UInt64) -> ByteBuffer? {
-        guard let uncommitted, uncommitted.version == version, uncommitted.value.readableBytes > 0 else {
-            return nil
-        }
+        guard let uncommitted else { return nil }
+        // The value is obsolete if the leader has learned a commit of its version in the meantime.
+        guard uncommitted.version == version else { return nil }
+        guard uncommitted.value.readableBytes > 0 else { return nil }
         return uncommitted.value
     }
 }

@@ -22,7 +22,7 @@ struct ProposalQueue {
     }
 
     /// Returns the finishers of the round that has just been committed.
-    mutating func takeCommitted() -> [Waiters.Action] { finishersOfCurrentRound.takeAll() }
+    mutating func takeFinishersOfRound() -> [Waiters.Action] { finishersOfCurrentRound.takeAll() }
 
     /// Drops the queued changes and returns all finishers, oldest first.
     mutating func abandon() -> [Waiters.Action] {

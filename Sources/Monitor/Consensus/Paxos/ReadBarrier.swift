@@ -53,7 +53,9 @@ package final class ReadBarrier: MemberComponent {
     /// Whether the request with this ticket may read now.
     package func admits(_ ticket: ReadTicket) -> Bool {
         if member.mode.usesLeases { return paxos.isReadable() }
-        return ticket.round <= confirmedRound && ticket.version <= paxos.lastCommitted
+        let isQuorumConfirmed = ticket.round <= confirmedRound
+        let hasVersion = ticket.version <= paxos.lastCommitted
+        return isQuorumConfirmed && hasVersion
     }
 
     /// Calls `action` when the ticket is worth another attempt, or with `again` if the quorum ends first.
@@ -65,7 +67,7 @@ package final class ReadBarrier: MemberComponent {
         let hasRoundBegun = ticket.round <= sentRound
         let isRoundScheduled = roundTimer.isRunning
         if hasRoundBegun || isRoundScheduled { return }
-        // The requests that are queued now share the round.
+        // A timer without a delay begins the round in a later turn, so that all requests until then share it.
         roundTimer.start(after: .zero) { [self] in
             sentRound += 1
             repeatConfirmationRequests()
@@ -116,8 +118,9 @@ package final class ReadBarrier: MemberComponent {
         let previous = replies[peer] ?? 0
         guard round > previous, round <= sentRound else { return }
         replies[peer] = round
-        guard round > confirmedRound, let agreed = newestRoundOfMajority else { return }
-        noteMajority(for: agreed)
+        guard round > confirmedRound else { return }
+        guard let roundOfMajority = newestRoundOfMajority else { return }
+        noteMajority(for: roundOfMajority)
     }
 
     /// The newest round that a majority has confirmed; nil if too few peers have replied.
@@ -132,7 +135,9 @@ package final class ReadBarrier: MemberComponent {
         return newestFirst.prefix(peersNeeded).last
     }
 
+    /// Records that a majority has confirmed a round, and resumes the reads that have waited for it.
     func noteMajority(for round: UInt64) {
+        // An older round says nothing new, and a round that has not begun cannot have been confirmed.
         guard round > confirmedRound, round <= sentRound else { return }
         confirmedRound = round
         wake()

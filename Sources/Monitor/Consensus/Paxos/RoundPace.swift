@@ -23,7 +23,8 @@ struct RoundPace {
     func remainingPause(at now: Duration) -> Duration? {
         guard now < slowUntil else { return nil }
         let nextStart = lastStart + Self.intervalDuringSync
-        return now < nextStart ? nextStart - now : nil
+        guard now < nextStart else { return nil }
+        return nextStart - now
     }
 
     mutating func noteRound(from start: Duration, to end: Duration) {
