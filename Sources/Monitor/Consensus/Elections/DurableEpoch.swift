@@ -38,7 +38,8 @@ final class DurableEpoch: MemberComponent {
         var transaction = StoreTransaction()
         transaction.put(.electionEpoch, version: UInt64(epoch))
         // If the epoch of an election is durable, a restart can derive the epoch of the resulting quorum from it.
-        let isDerivable = epoch.isQuorumEpoch && value == epoch &- 1
+        let isPreviousEpochDurable = value == epoch &- 1
+        let isDerivable = epoch.isQuorumEpoch && isPreviousEpochDurable
         member.writeOutsidePaxos(transaction, sync: !isDerivable) { [self] in
             value = max(value, epoch)
             unfinishedWrites -= 1

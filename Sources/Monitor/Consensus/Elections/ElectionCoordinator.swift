@@ -88,7 +88,8 @@ package final class ElectionCoordinator: MemberComponent {
 
     /// Raises a new cluster's release to that of its first quorum, unless `mkfs` already set a newer one.
     private func raiseReleaseOfNewCluster(to release: CephRelease) {
-        guard monmap.epoch == 0, release > member.monmap.release else { return }
+        let isNewCluster = monmap.epoch == 0
+        guard isNewCluster, release > monmap.release else { return }
         var map = monmap
         map.minMonRelease = release
         member.replaceMap(map)
@@ -113,7 +114,8 @@ package final class ElectionCoordinator: MemberComponent {
     /// Stops taking part in elections, so that the other monitors form a quorum without this one.
     package func exitQuorum() {
         let peers = member.quorumPeers
-        // The call for an election takes this monitor out of its quorum, and is withdrawn before its proposal is sent.
+        // The call for an election takes this monitor out of its quorum. Its proposal waits in the outbox for the write of the
+        // new epoch, and `stop()` discards it there.
         start()
         paxos.writer.whenIdle { [self] in
             elector.isParticipating = false

@@ -43,10 +43,11 @@ extension Elector {
         return message
     }
 
-    /// Sends a message now, or once its epoch is on disk.
+    /// Sends a message now if its epoch is on disk. Otherwise writes the epoch, and sends the message afterwards.
     func send(_ message: MMonElection, to peer: Int) {
+        let isOnDisk = durableEpoch.value >= message.epoch
         // A message of a quorum's epoch need not wait: the epoch of its election is already on disk.
-        if message.epoch.isQuorumEpoch || durableEpoch.value >= message.epoch {
+        if isOnDisk || message.epoch.isQuorumEpoch {
             return member.send(message, toRank: peer)
         }
         persistEpoch()

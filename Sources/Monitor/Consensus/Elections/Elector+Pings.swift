@@ -42,10 +42,10 @@ extension Elector {
 
     /// Merges the scores of a ping or an election message. Monitors send both only to the members of their monmap, so the
     /// sender may also be pinged from now on.
-    func noteContact(with sender: Int, scores: ByteBuffer, isCandidate: Bool = false) {
+    func noteContact(with sender: Int, scores: ByteBuffer, isProposal: Bool = false) {
         pinger.contacts.insert(sender)
         guard let scores = decodedTracker(scores) else { return }
-        if isCandidate {
+        if isProposal {
             // Copies of a report may differ under one version, after a removal. Monitors that kept their own copies would
             // prefer different leaders, and restart each other's elections forever. So a candidate's copy wins.
             tracker.yield(to: scores)
@@ -55,8 +55,10 @@ extension Elector {
         // The report of a removed rank never expires. If an operator later replaces this monitor with ceph-mon 20.2, that
         // report makes it abort. But a ceph-mon peer would keep the report and compute different totals, so the report is
         // dropped only if all monitors are in the quorum and none of them runs ceph-mon.
-        let isWithoutCephMon = member.quorum.count == member.monmap.count && !member.mode.usesLeases
-        if isWithoutCephMon { tracker.dropReports(fromRank: member.monmap.count) }
+        let areAllInQuorum = member.quorum.count == member.monmap.count
+        // A quorum with a ceph-mon always uses leases.
+        let mayHaveCephMon = member.mode.usesLeases
+        if areAllInQuorum, !mayHaveCephMon { tracker.dropReports(fromRank: member.monmap.count) }
     }
 
     private func storeTracker() {
@@ -75,6 +77,7 @@ extension Elector {
         for removedRank in map.removedRanks.reversed() {
             let removed = Int32(clamping: removedRank)
             guard removed != rank else { continue }
+            // The result says whether the scores are due to be stored, which is left to the pings.
             _ = tracker.rankRemoved(removed)
         }
     }
@@ -149,8 +152,10 @@ extension Elector {
             let now = environment.monotonicTime
             let sent = Duration.nanoseconds(message.stamp.nanosecondCount)
             let lastReply = pinger.lastReply[sender] ?? .zero
-            // A stamp from the future is that of an earlier process, and one from before the last reply says nothing new.
-            guard sent <= now, sent >= lastReply else { return }
+            // A stamp from the future is that of an earlier process.
+            guard sent <= now else { return }
+            // A ping from before the last reply says nothing new.
+            guard sent >= lastReply else { return }
             pinger.lastReply[sender] = now
             scoreConnection(to: sender, isAlive: true, at: now)
         }

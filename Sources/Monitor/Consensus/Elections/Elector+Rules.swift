@@ -112,6 +112,7 @@ extension Elector {
             advance(to: peerEpoch)
             stableTracker = tracker
         }
+        // A negative score marks a monitor that may not lead.
         let mayLead = score(of: rank, in: stableTracker) >= 0
         if mayLead, outscores(rank, sender, in: stableTracker) { return contest(sender) }
         let maySenderLead = score(of: sender, in: stableTracker) >= 0
@@ -154,6 +155,7 @@ extension Elector {
         }
     }
 
+    /// Defers to the sender, and keeps its scores, by which ``considerSwitching(from:to:_:)`` judges later candidates.
     private func deferTo(_ sender: Int, whoseScoresAre peerScores: ConnectionTracker?) {
         deferTo(sender)
         favoriteTracker = peerScores ?? tracker

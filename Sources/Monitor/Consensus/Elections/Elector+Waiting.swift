@@ -18,10 +18,10 @@ extension Elector {
         let now = environment.monotonicTime
         let missing = ranksWithoutVote.filter(isWorthWaitingFor)
         // The wait for each missing vote is timed from the start, even while there is no majority yet.
-        let backoffEnd = startTiming(missing) ?? now
+        let backoffEnd = startBackoffs(for: missing) ?? now
         guard hasMajority else { return }
         // With Ceph's timeouts, only the election timeout ends the wait for a missing vote.
-        guard missing.isEmpty || hasShortTimeouts else { return }
+        if !missing.isEmpty, !hasShortTimeouts { return }
         // The other disks and links may be as slow as those of the majority.
         let timeSoFar = now - waitingSince
         let delay = max(member.tunables.voteDelay, timeSoFar)
@@ -35,13 +35,14 @@ extension Elector {
         let otherRanks = member.monmap.ranks.indices.filter { $0 != rank }
         let betterRanks = otherRanks.filter { isBetter($0, than: favorite) }
         let rivals = betterRanks.filter(isWorthWaitingFor)
-        let backoffEnd = startTiming(rivals) ?? now
+        let backoffEnd = startBackoffs(for: rivals) ?? now
         let wanted = max(backoffEnd, now + member.tunables.voteDelay)
         // The vote must arrive before the candidate's timeout. That timeout was already running while this monitor synced
         // the epoch. Its last quarter is left for the network.
         let syncDuration = environment.diskActivity.latestSync
         let timeoutBegan = waitingSince - syncDuration
-        let latest = timeoutBegan + member.tunables.electionTimeout * 3 / 4
+        let usableTime = member.tunables.electionTimeout * 3 / 4
+        let latest = timeoutBegan + usableTime
         wait(for: rivals, until: min(wanted, latest), then: vote)
     }
 
@@ -62,7 +63,7 @@ extension Elector {
     }
 
     /// Begins to time the peers' delays, and returns when the longest of their backoffs ends; nil without peers.
-    private func startTiming(_ ranks: [Int]) -> Duration? {
+    private func startBackoffs(for ranks: [Int]) -> Duration? {
         var backoffEnds: [Duration] = []
         for rank in ranks {
             let backoffEnd = peers.expect(rank)
@@ -75,7 +76,8 @@ extension Elector {
     private func wait(for ranks: [Int], until deadline: Duration, then action: @escaping () -> Void) {
         waitTimer.cancel()
         guard !ranks.isEmpty else { return action() }
-        waitTimer.start(after: max(deadline - environment.monotonicTime, .zero)) { [self] in
+        let timeLeft = deadline - environment.monotonicTime
+        waitTimer.start(after: max(timeLeft, .zero)) { [self] in
             for rank in ranks { peers.giveUp(on: rank, .late) }
             action()
         }

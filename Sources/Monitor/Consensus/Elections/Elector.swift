@@ -59,7 +59,7 @@ package final class Elector {
     var isStoringTracker = false
 
     /// Ends the election after `mon_election_timeout`.
-    private lazy var expireTimer = OneShotTimer(member)
+    private lazy var timeoutTimer = OneShotTimer(member)
     /// Ends the shorter wait for better candidates, or for further votes.
     private(set) lazy var waitTimer = OneShotTimer(member)
     private(set) lazy var pingTimer = OneShotTimer(member)
@@ -122,9 +122,10 @@ package final class Elector {
         // Only unsent proposals stay useful: if the later election is over already, they show its quorum that this monitor
         // wants to join.
         outbox.removeAll { $0.message.op != .propose }
+        // Every new epoch ends the previous quorum. After a victory, the monitor enters the new quorum from `electing`.
         member.joinElection()
         // Even a monitor that neither proposes nor votes in this epoch must not wait forever for its end.
-        if epoch.isElectingEpoch, !expireTimer.isRunning { startTimeout() }
+        if epoch.isElectingEpoch, !timeoutTimer.isRunning { startTimeout() }
     }
 
     /// Writes the epoch, and then sends the messages that have waited for it.
@@ -189,6 +190,7 @@ package final class Elector {
         isCandidate = false
         voters = [:]
         favorite = candidate
+        // The vote may be sent only once its epoch is on disk, so the write begins now.
         persistEpoch()
         if votedFor == candidate {
             // The candidate has repeated its proposal, so it may have missed the vote.
@@ -211,11 +213,11 @@ package final class Elector {
         votedFor = candidate
         environment.log(10, .mon, "election: voting for rank \(candidate) in epoch \(epoch)")
         var reply = message(.ack)
-        let vote = ownVote
-        reply.metadata = vote.metadata
-        reply.monRelease = vote.release
-        reply.monFeatures = vote.monFeatures
-        PeerCodec.add(vote.terms, toVote: &reply)
+        let voter = ownVote
+        reply.metadata = voter.metadata
+        reply.monRelease = voter.release
+        reply.monFeatures = voter.monFeatures
+        PeerCodec.add(voter.terms, toVote: &reply)
         send(reply, to: candidate)
     }
 
@@ -228,7 +230,7 @@ package final class Elector {
     }
 
     private func cancelTimers() {
-        for timer in [expireTimer, waitTimer] { timer.cancel() }
+        for timer in [timeoutTimer, waitTimer] { timer.cancel() }
     }
 
     /// Restarts the election's timers. As in Ceph, they run from the moment at which the epoch is on disk, so
@@ -244,13 +246,13 @@ package final class Elector {
     private func startTimeout() {
         // A voter waits one second longer, so that the candidate's timer fires first.
         let margin: Duration = isCandidate ? .zero : .seconds(1)
-        expireTimer.start(after: member.tunables.electionTimeout + margin) { [self] in electionTimedOut() }
+        timeoutTimer.start(after: member.tunables.electionTimeout + margin) { [self] in electionTimedOut() }
     }
 
     /// Whether the election ends even if no further message arrives. The simulator checks this after every input.
     package var willTimeOut: Bool {
         let startsTimerAfterWrite = hasCandidate && !isEpochDurable
-        return expireTimer.isRunning || startsTimerAfterWrite
+        return timeoutTimer.isRunning || startsTimerAfterWrite
     }
 
     private func electionTimedOut() {
@@ -279,12 +281,13 @@ package final class Elector {
         if let map = newerMonMap(in: message) {
             return adoptMapAndBootstrap(map)
         }
-        noteContact(with: sender, scores: message.scoring, isCandidate: message.op == .propose)
+        let isProposal = message.op == .propose
+        noteContact(with: sender, scores: message.scoring, isProposal: isProposal)
         if message.op == .ack, isLate(message, from: sender) {
             return member.startElection()
         }
         // Of the other messages from old epochs, only a proposal matters: its sender may want to join the quorum.
-        if message.epoch < epoch, message.op != .propose {
+        if message.epoch < epoch, !isProposal {
             return environment.log(5, .mon, "old epoch, dropping")
         }
         switch message.op {
@@ -333,6 +336,7 @@ package final class Elector {
     }
 
     private func handlePropose(_ message: MMonElection, from sender: Int, _ features: CephFeatures) {
+        // Monitors propose and vote only in odd epochs, so any other proposal or vote is malformed.
         guard message.epoch.isElectingEpoch else { return }
         guard meetsRequirements(message, features) else {
             environment.log(5, .mon, "rank \(sender) lacks required features, nak")
@@ -361,6 +365,7 @@ package final class Elector {
     }
 
     private func handleVictory(_ message: MMonElection, from sender: Int) {
+        // A winner enters the even epoch of its quorum before it announces its victory.
         guard message.epoch.isQuorumEpoch else { return }
         lastWinner = sender
         lastVotedFor = votedFor
@@ -369,6 +374,7 @@ package final class Elector {
         // A monitor that was left out of the quorum needs another election to join it.
         let isMember = message.quorum.contains(Int32(clamping: rank))
         guard isMember else { return member.startElection() }
+        // A voter is still in the election's epoch, one below that of the victory. The next step overwrites that epoch.
         let hasMissedElection = message.epoch != epoch &+ 1
         advance(to: message.epoch)
         // A monitor that missed the election must not join the resulting quorum, so it calls a new one.
@@ -404,7 +410,8 @@ package final class Elector {
         let votes = voters
         let noCommitBefore = leasesEnd
         cancelTimers()
-        advance(to: epoch &+ 1)
+        let quorumEpoch = epoch &+ 1
+        advance(to: quorumEpoch)
         let terms = QuorumTerms(
             of: votes.values, at: member.monmap.release, required: member.monmap.requiredFeatures)
         let metadata = votes.mapValues { DaemonMetadata($0.metadata) }
@@ -422,6 +429,7 @@ package final class Elector {
             victory.quorumFeatures = outcome.terms.features.rawValue
             victory.monFeatures = outcome.terms.monFeatures
             victory.monRelease = outcome.terms.release
+            // The simulator also runs this code in the role of ceph-mon, which announces no mode.
             if !member.program.isCephMon { PeerCodec.add(outcome.terms.mode, toVictory: &victory) }
             // Ceph uses this field for a different payload in each kind of message. A victory carries the leader's commands.
             victory.sharing = member.delegate.encodedCommandDescriptions

@@ -72,27 +72,41 @@ package struct QuorumTerms {
         let featuresOfRelease = CephFeatures.all(of: max(release, .pacific))
         features = voters.reduce(featuresOfRelease) { $0.intersection($1.features) }
 
-        var offered = MonFeatures.supported(by: release).union(required)
-        // Ceph has backported this feature to point releases from Squid on. A ceph-mon's own vote, below, tells whether it
-        // has the feature.
-        let mayHaveBackport = !cephMons.isEmpty || release >= .squid
-        if mayHaveBackport { offered.formUnion(.cephxAES256K) }
-        monFeatures = cephMons.reduce(offered) { $0.intersection($1.monFeatures) }
-
-        // A feature that came with a point release is adopted only once every host has that point release.
-        let backportedEverywhere = installedVersions.reduce(MonFeatures.ofPointReleases) {
-            $0.intersection(.backported(to: $1))
-        }
-        let missingOnSomeHost = MonFeatures.ofPointReleases.subtracting(backportedEverywhere)
+        monFeatures = Self.commonFeatures(at: release, required: required, cephMons: cephMons)
         let votedByAll = voters.reduce(monFeatures) { $0.intersection($1.monFeatures) }
+        // A feature that came with a point release is adopted only once every host has that point release.
+        let missingOnSomeHost = Self.backportsMissing(inAnyOf: installedVersions)
         automaticFeatures = votedByAll.subtracting(missingOnSomeHost)
 
         mode = voters.map(\.terms.mode).min() ?? .leases
         canExtendBlocklist = voters.allSatisfy { $0.metadata[MonitorProgram.blocklistExtensionKey] != nil }
     }
 
+    /// The features of the release and of the monmap that every ceph-mon in the quorum supports too.
+    private static func commonFeatures(at release: CephRelease, required: MonFeatures, cephMons: [Voter])
+        -> MonFeatures
+    {
+        var offered = MonFeatures.supported(by: release).union(required)
+        // Ceph has backported this feature to point releases from Squid on. A ceph-mon's own vote, below, tells whether it
+        // has the feature.
+        let mayHaveBackport = !cephMons.isEmpty || release >= .squid
+        if mayHaveBackport { offered.formUnion(.cephxAES256K) }
+        return cephMons.reduce(offered) { $0.intersection($1.monFeatures) }
+    }
+
+    /// The features of point releases that at least one of these versions of Ceph lacks.
+    private static func backportsMissing(inAnyOf versions: [[Int]]) -> MonFeatures {
+        let backportedEverywhere = versions.reduce(MonFeatures.ofPointReleases) {
+            $0.intersection(.backported(to: $1))
+        }
+        return MonFeatures.ofPointReleases.subtracting(backportedEverywhere)
+    }
+
     /// The oldest of the releases, and at most the newest one that swift-ceph-mon supports.
-    private static func oldest(of releases: [CephRelease]) -> CephRelease { releases.reduce(.newest, min) }
+    private static func oldest(of releases: [CephRelease]) -> CephRelease {
+        let oldest = releases.min() ?? .newest
+        return min(oldest, .newest)
+    }
 
     /// The monmap with the release and the features that it adopts when all its monitors are in this quorum.
     package func raising(_ map: MonMap) -> MonMap {
