@@ -61,7 +61,7 @@ package final class MonitorDaemon: @unchecked Sendable {
         let steps = StartSteps(configuration: configuration)
         try steps.requireOptions()
         if case .none = handover {
-            try StoreTasks.finishMove(in: configuration.dataDirectory, log)
+            try StoreTasks.finishMove(in: configuration.dataDirectory, configuration.options, log)
             try steps.requireFiles()
         } else {
             try StoreTasks.requireFreeSpace(configuration)

@@ -47,28 +47,29 @@ package final class StoreMove {
     }
 
     /// Brings a store that is away back into its data directory. The monitor and `compact` call this before they open a store.
-    /// - Parameter report: receives lines for the operator.
+    /// - Parameters:
+    ///   - percent: the share of the disk that must stay free, if the store can also be used where it is.
+    ///   - report: receives lines for the operator.
     /// - Returns: false if the store was not away.
     @discardableResult
-    package static func finishInterrupted(in directory: MonitorDirectory, report: (String) -> Void) throws
-        -> Bool
-    {
+    package static func finishInterrupted(
+        in directory: MonitorDirectory, sparing percent: Int = 0, report: (String) -> Void
+    ) throws -> Bool {
         let source = directory.unfinishedMove?.source ?? directory.linkedScratchCopy
-        let isAway = source != nil || directory.unfinishedMove != nil
-        guard isAway || FileSystem.exists(directory.linkReplacement) else { return false }
+        guard source != nil || directory.unfinishedMove != nil else { return false }
         let move = try StoreMove(directory)
         if let source { report("finishing the interrupted move from \(source)") }
-        try move.resume()
+        try move.resume(sparing: percent)
         if let source, FileSystem.exists(source) {
             report("kept \(source): remove it once no copy of this data directory needs it")
         }
-        return isAway
+        return true
     }
 
     /// Finishes an interrupted move, if there is one.
-    package func resume() throws {
+    package func resume(sparing percent: Int = 0) throws {
         try? FileSystem.removeTree(directory.linkReplacement)
-        if let copy = directory.linkedScratchCopy { return try moveBack(linked: copy) }
+        if let copy = directory.linkedScratchCopy { return try replaceLink(to: copy, sparing: percent) }
         guard let record = MoveRecord(in: database) else { return }
         guard let source = record.source, (try? FileStatus(notFollowing: source))?.isDirectory == true else {
             throw StoreError(.notAStore, record.description)
@@ -142,30 +143,28 @@ package final class StoreMove {
         try step { try access.replace("\(database)/CURRENT", with: current) }
     }
 
-    /// Puts a directory with a record in the place of the link, and finishes that move. Until the exchange, a failure leaves
-    /// the link, through which the store still opens.
-    private func moveBack(linked copy: String) throws {
+    /// Copies a linked store into the data directory, and exchanges the link for it last. A failure therefore leaves the link,
+    /// through which the store still opens. The linked store stays, because a copy of the data directory has the same link.
+    private func replaceLink(to copy: String, sparing percent: Int) throws {
         let home = directory.linkReplacement
-        try requireSpace(toMoveBack: copy)
+        try requireSpace(toMoveBack: copy, sparing: percent)
         try verify(copy)
-        try step { try FileSystem.makeDirectory(home, mode: 0o700) }
+        defer { try? FileSystem.removeTree(home) }
+        try step { try DatabaseDirectory.duplicate(copy, as: home) }
         try step { try FileSystem.write([], to: "\(home)/LOCK", mode: 0o600) }
-        try step(MoveRecord(in: home, source: copy).write)
         try StoreAccess(ofDatabase: copy).apply(toDatabase: home)
         let sourceLock = lock
         defer { extendLifetime(sourceLock) }
         lock = try DatabaseDirectory.lock(home)
         try step { try DatabaseDirectory.exchange(database, home) }
         try step { try FileSystem.syncDirectory(FileSystem.parent(of: database)) }
-        try step { try FileSystem.remove(home) }
-        try finish(from: copy)
     }
 
-    private func requireSpace(toMoveBack copy: String) throws {
+    private func requireSpace(toMoveBack copy: String, sparing percent: Int) throws {
         let parent = FileSystem.parent(of: database)
         guard let space = DiskSpace(of: parent) else { return }
-        // By default, a monitor starts only if 6 % of its disk is free.
-        let needed = DatabaseDirectory.size(of: copy) + CompactionSpace.headroom + space.total / 16
+        let spared = space.total / 100 * UInt64(clamping: min(percent, 100))
+        let needed = DatabaseDirectory.size(of: copy) + CompactionSpace.headroom + spared
         guard needed > space.free else { return }
         throw StoreError(
             .inputOutput,
@@ -190,5 +189,5 @@ extension MonitorDirectory {
     }
 
     /// The directory that is exchanged with that link. A kill may leave it behind, but never with the only copy of a store.
-    fileprivate var linkReplacement: String { "\(database).moving" }
+    package var linkReplacement: String { "\(database).moving" }
 }

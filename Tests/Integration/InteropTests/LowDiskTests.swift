@@ -112,7 +112,8 @@ import Testing
         try Program.run("mv", [holder + "~", holder])
         try cluster.start("a")
         #expect(try monctl(cluster, "fsid").status == 0)
-        #expect(!FileManager.default.fileExists(atPath: holder))
+        #expect(try Program.run("test", ["-L", "\(cluster.dataDirectory())/store.db"]).status == 1)
+        #expect(cluster.log().contains("kept \(holder)"))
     }
 
     @Test func `A monitor starts on a linked scratch copy that its disk has no space for`() throws {

@@ -78,6 +78,9 @@ import Testing
             try FileSystem.removeTree(directory.database)
             try FileSystem.makeSymlink(directory.database, to: copy)
             let isDone = try run(in: directory, killedAt: step) { try $0.resume() }
+            // A monitor can start after a failure, and another data directory may have the same link.
+            #expect(try value() == "new", "step \(step)")
+            #expect(FileSystem.exists("\(copy)/CURRENT"), "step \(step)")
             try StoreMove(directory).resume()
             #expect(FileSystem.linkTarget(of: directory.database) == nil, "step \(step)")
             #expect(try value() == "new", "step \(step)")

@@ -167,10 +167,14 @@ enum StoreTasks {
     }
 
     /// Finishes a move of the store that a kill or a power loss has interrupted.
-    static func finishMove(in path: String, _ log: FileLog) throws {
+    static func finishMove(in path: String, _ options: MonitorOptions, _ log: FileLog) throws {
         guard let directory = try? MonitorDirectory(path: path) else { return }
+        // The monitor starts only above this limit, which is compared with whole percents.
+        let critical: Int = options.int(.mon_data_avail_crit)
         do {
-            try StoreMove.finishInterrupted(in: directory) { log.note($0, level: -1) }
+            try StoreMove.finishInterrupted(in: directory, sparing: min(critical, 99) + 1) {
+                log.note($0, level: -1)
+            }
         } catch  where directory.unfinishedMove == nil {
             // Only the record of a move keeps a store from opening.
             log.note("warning: \(error)", level: -1)

@@ -85,6 +85,7 @@ final class StoreCompaction {
         let exchange = try StoreExchange(compacting: directory)
         defer { extendLifetime(exchange) }
         exchange.discardEarlierCompactions()
+        try? FileSystem.removeTree(directory.linkReplacement)
     }
 
     /// - Returns: nil if the disk is too full.
