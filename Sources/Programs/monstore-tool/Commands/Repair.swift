@@ -55,10 +55,17 @@ struct Repair: ParsableCommand, StoreWritingCommand {
         guard let use else { return try writeCopy() }
         let copy = try MonitorDirectory(path: use)
         try StoreAge.refuseOld(use, unless: yes)
+        let report = try CheckReport(of: copy)
         let kept = try RepairedCopy(
-            copy: copy, original: store.directory, acceptsLoss: yes, dropsUnreadable: dropUnreadable
+            copy: copy, report: report, original: store.directory, acceptsLoss: yes,
+            dropsUnreadable: dropUnreadable
         ).install()
         Terminal.print("\(store.path) now has the repaired store, and the old one is kept at \(kept)")
+        guard report.count(.error) == 0 else {
+            return Terminal.print(
+                "warning: 'check' still finds errors in this store. Keep the old one, and prefer to redeploy this monitor, "
+                    + "or to run 'monstore-tool recover' if there is no quorum")
+        }
         Terminal.print("next: start the monitor. Remove \(use) and the old store once it runs")
     }
 

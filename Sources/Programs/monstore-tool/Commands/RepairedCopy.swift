@@ -7,6 +7,8 @@ import SystemSupport
 /// Puts a repaired copy in the place of its original.
 struct RepairedCopy {
     let copy: MonitorDirectory
+    /// The result of checking the copy.
+    let report: CheckReport
     let original: MonitorDirectory
     /// Whether the operator accepts the loss of changes that only the original has.
     let acceptsLoss: Bool
@@ -120,7 +122,7 @@ struct RepairedCopy {
         guard FileSystem.resolved(copy.database) != FileSystem.resolved(original.database) else {
             throw refusal("it is the store itself; give the copy that 'repair' has written")
         }
-        guard try CheckReport(of: copy).isStartable else { throw refusal("a monitor cannot start on it") }
+        guard report.isStartable else { throw refusal("a monitor cannot start on it") }
         let clusters = [original, copy].compactMap { try? Self.cluster(of: $0) }
         guard Set(clusters).count < 2 else { throw refusal("it belongs to another cluster") }
         // The files tell this even of a store that is too corrupt to be read.
