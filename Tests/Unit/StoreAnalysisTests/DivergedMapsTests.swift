@@ -40,7 +40,27 @@ import Testing
         #expect(rescue.osdMap.pools[pool]?.snapEpoch == rescue.osdMap.epoch)
     }
 
-    @Test func `an OSD from before the split does not select the map that is continued`() throws {
-        #expect(try rescue(osd0: beforeSplit).osdMaps.diverged?.base.modified == rival.modified)
+    @Test func `the chosen side's map is continued, even if its only OSD is on both sides`() throws {
+        #expect(try rescue(osd0: beforeSplit).osdMaps.diverged?.base.modified == store.newestOSDMap?.modified)
+    }
+
+    @Test func `after a split, an OSD that is down on both sides must be read too`() throws {
+        var chosen = rival
+        chosen.modified = UTime(seconds: rival.modified.seconds + 60)
+        var inputs = Rescue.Inputs()
+        inputs.members = [("a", "10.0.0.1")]
+        inputs.old = [try Self.source("a", withAllDown: chosen)]
+        #expect(try Rescue(inputs).unreadOSDs == [])
+        inputs.leftOut = [try Self.source("b", withAllDown: rival)]
+        #expect(try Rescue(inputs).unreadOSDs.contains(0))
+    }
+
+    private static func source(_ name: String, withAllDown map: OSDMap) throws -> StoreSource {
+        var map = map
+        for osd in map.osdStates.indices { map.osdStates[osd].remove(.up) }
+        map.crc = nil
+        let store = MemoryStore()
+        try store.apply(map.standaloneEpoch)
+        return try StoreSource(name: name, store)
     }
 }

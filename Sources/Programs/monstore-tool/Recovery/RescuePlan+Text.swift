@@ -26,8 +26,8 @@ extension RescuePlan {
             let names = unread.prefix(10).map { "osd.\($0)" } + (unread.count > 10 ? ["…"] : [])
             try output.line(
                 "WARNING: the maps of \(names.joined(separator: ", ")) were not read. "
-                    + "\(unread.count == 1 ? "This OSD was" : "These OSDs were") up in a store's newest osdmap, and may have other "
-                    + "maps than \(newest). Any pool that this map lacks will be DELETED")
+                    + "\(unread.count == 1 ? "This OSD" : "These OSDs") may have other maps than \(newest). "
+                    + "Any pool that this map lacks will be DELETED")
         }
         if rescue.mayLackMaps {
             try output.line(

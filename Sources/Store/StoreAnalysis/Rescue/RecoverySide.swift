@@ -47,12 +47,6 @@ package struct RecoverySide {
 
     fileprivate func contains(_ name: String) -> Bool { members.contains { $0.name == name } }
 
-    /// Whether an OSD, or a store of collected maps, is on no side but this one.
-    fileprivate func hasOwnOSD(among sides: [RecoverySide]) -> Bool {
-        let osds = members.filter { $0.entry == nil }
-        return osds.contains { osd in sides.count { $0.contains(osd.name) } == 1 }
-    }
-
     /// Divides the sources into sides, so that each is on at least one. Sources of one history make one side.
     fileprivate static func all(of inputs: Rescue.Inputs) -> [RecoverySide] {
         let members = members(of: inputs)
@@ -132,7 +126,6 @@ extension Rescue.Inputs {
                 && !chosen.contains { $0.osd == other.osd && $0.map.modified == other.map.modified }
         }
         seen = chosen
-        hasOnlySharedOSDs = !side.hasOwnOSD(among: sides)
         ranking = side.entries
         old = ranking.map(\.source)
         maps.removeAll { !side.contains($0.name) }

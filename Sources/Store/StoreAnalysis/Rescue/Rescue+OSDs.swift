@@ -18,14 +18,21 @@ extension Rescue {
         inputs.leftOut.compactMap(\.newestOSDMap) + inputs.otherOSDs.map(\.map)
     }
 
-    /// OSDs that were up in the newest map of any side, and whose own maps are not among the inputs. They may have seen other
-    /// maps, with pools that this store does not know.
+    /// Whether any source has an osdmap that does not lead to that of the chosen side.
+    var hasSplitOSDMap: Bool {
+        guard osdMaps.diverged == nil else { return true }
+        return rivalMaps.contains { rival in
+            !DivergedMaps.isOfOneHistory(rival, osdMap) { OSDMapSource.fullMap($0, osdMaps.newest) }
+        }
+    }
+
+    /// OSDs whose own maps are not among the inputs, and that may have seen pools that this store does not know. In a single
+    /// history, these are the OSDs that are up. After a split, any OSD may have followed the other side for a while.
     package var unreadOSDs: [Int32] {
         let read = readOSDs
-        // After a split, the new map may continue the other side's.
-        let maps = [osdMap] + [osdMaps.newest.newestOSDMap].compactMap(\.self) + rivalMaps
+        let hasSplit = hasSplitOSDMap
         return osdMap.osdNumbers.filter { osd in
-            osdMap.exists(osd) && !read.contains(osd) && maps.contains { $0.isUp(osd) }
+            osdMap.exists(osd) && !read.contains(osd) && (hasSplit || osdMap.isUp(osd))
         }
     }
 

@@ -71,7 +71,7 @@ extension Rescue {
                     "any maps that \(names)\(unread.count > 20 ? ", …" : "") may have seen after \(osdMap.modified.toTheSecond)",
                 meaning:
                     "their maps were not collected. OSDs delete every pool that the monitors do not know: collect the maps "
-                    + "of every OSD that was up until the failure, or make sure that no pool was created since"
+                    + "of these OSDs, or make sure that they have seen no other pool or snapshot"
             )
         ]
     }
@@ -96,23 +96,24 @@ extension Rescue {
     /// Reports histories that diverged after an earlier rescue from an old store.
     private var divergedMaps: [RescueLoss] {
         let clashes = poolClashes.map(\.loss)
-        guard let diverged = osdMaps.diverged else { return clashes }
+        guard hasSplitOSDMap else { return clashes }
+        let base = osdMaps.diverged?.base ?? osdMap
+        var meaning =
+            "the new map continues e\(base.epoch) of \(base.modified.toTheSecond) UTC, and has the pools of every OSD that was read"
+        if let restored = osdMaps.diverged?.returned, !restored.isEmpty {
+            meaning +=
+                "; restored pools: \(restored.joined(separator: ", ")). If the CRUSH rule of such a pool "
+            meaning +=
+                "was created after the split, create it again, and run 'ceph osd pool set POOL crush_rule RULE'"
+        }
         let changes = RescueLoss(
             what: "changes to OSDs, pools and the CRUSH map in the other history of the osdmap",
-            meaning:
-                "the new map continues e\(diverged.base.epoch) of \(diverged.base.modified.toTheSecond) UTC, which "
-                + "OSDs have followed, and has the pools of every OSD that was read"
-                + (diverged.returned.isEmpty
-                    ? ""
-                    : "; restored pools: \(diverged.returned.joined(separator: ", ")). If the CRUSH rule of such a pool "
-                        + "was created after the split, create it again, and run 'ceph osd pool set POOL crush_rule RULE'")
-        )
+            meaning: meaning)
         let snapshots = RescueLoss(
-            what: "perhaps snapshots that were taken or removed after the split",
+            what: "perhaps snapshots that were taken after the split",
             meaning:
-                "if both histories have changed the snapshots of one pool, two snapshots can have the same id, and the removal "
-                + "of either destroys both, even if it is in the past. To keep such snapshots, copy the OSDs' disks before they start"
-        )
+                "each history numbers its snapshots itself, and the removal of one, even in the past, destroys any other with "
+                + "the same id. To keep such snapshots, copy the OSDs' disks before they start")
         return clashes + [changes, snapshots]
     }
 

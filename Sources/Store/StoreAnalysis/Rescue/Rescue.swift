@@ -24,8 +24,6 @@ package struct Rescue {
         var leftOut: [StoreSource] = []
         /// The newest maps of the cluster's OSDs that are not on the chosen side.
         var otherOSDs: [SeenMap] = []
-        /// Whether every OSD of the chosen side is from before a split, and so has followed neither history.
-        var hasOnlySharedOSDs = false
         /// The order of ``old``, as ``chooseSide(named:)`` has found it.
         var ranking: [StoreRanking.Entry] = []
         /// The time of the recovery, which tells its monmap from that of another recovery.
@@ -65,8 +63,7 @@ package struct Rescue {
         let seen = inputs.seen.map(\.map) + inputs.maps.compactMap(\.newestOSDMap)
         let others =
             inputs.otherOSDs.map(\.map) + inputs.leftOut.filter(\.isCollected).compactMap(\.newestOSDMap)
-        let followed = inputs.hasOnlySharedOSDs && !others.isEmpty ? [] : seen
-        guard let osdMaps = OSDMapSource(inputs.maps + inputs.old, seen: followed, others: others) else {
+        guard let osdMaps = OSDMapSource(inputs.maps + inputs.old, seen: seen, others: others) else {
             throw Failure(
                 description:
                     "no input has an intact OSD map: stop the OSDs and collect their maps first "
