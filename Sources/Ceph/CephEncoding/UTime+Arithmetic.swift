@@ -41,7 +41,10 @@ extension UTime {
     }
 
     /// The seconds elapsed since `other`; negative if `other` is later.
-    package func seconds(since other: UTime) -> Double { since(other) / .seconds(1) }
+    package func seconds(since other: UTime) -> Double {
+        // Dividing two `Duration`s rounds their attoseconds, so that even whole seconds would be inexact.
+        Double(nanosecondCount - other.nanosecondCount) / 1e9
+    }
 }
 
 // The operators of `utime_t`, which wrap on overflow. Use them only for results that Ceph encodes or prints.
