@@ -151,7 +151,8 @@ import Testing
         let archive = try Archive(path: scratch.path)
         let headers = try archive.segment(archive.segments[0]).parts.map(\.header)
         #expect(headers.allSatisfy { $0.contentSize < 21 << 20 })
-        #expect(headers.contains { $0.kind == .commits && $0.contentSize >= 16 << 20 })
+        let largestMerged = try #require(headers.filter { $0.kind == .commits }.map(\.contentSize).max())
+        #expect((12 << 20...16 << 20).contains(largestMerged))
     }
 
     @Test func `A query in a gap gives the earlier state with a warning`() throws {

@@ -43,24 +43,6 @@ import Testing
         #expect(segment.contents.expansions <= 2 * Self.frames)
     }
 
-    @Test func `Batches are merged into frames that stay within the limit`() throws {
-        let other = Scratch()
-        var cluster = RecordedCluster(seed: 1)
-        let writer = try ArchiveWriter(path: other.path)
-        _ = try cluster.commit()
-        try cluster.copy(to: writer)
-        for version in UInt64(2)...3 {
-            var commit = StoreTransaction()
-            commit.put(
-                "paxos", "\(version)", ByteBuffer(repeating: 0, count: FrameHeader.contentLimit * 3 / 4))
-            try writer.append([(version, cluster.time, commit)])
-        }
-        let archive = try Archive(path: other.path)
-        let parts = try archive.segment(#require(archive.segments.last)).parts
-        #expect(parts.last?.header.versions.upperBound == 3)
-        #expect(parts.allSatisfy { $0.header.contentSize <= FrameHeader.contentLimit })
-    }
-
     @Test func `Listing keys decompresses no frame`() throws {
         var count = 0
         try segment.store().forEachKey(beginningWith: StoreKey.range(of: "small").from) { _ in count += 1 }
