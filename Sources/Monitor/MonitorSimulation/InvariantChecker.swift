@@ -66,9 +66,9 @@ final class InvariantChecker {
     private(set) var writesDone = 0
     private(set) var readsDone = 0
     private(set) var lastWriteTime: Int64 = 0
-    /// The cluster's release, as of the monmap epoch `levelEpoch`.
+    /// The cluster's release, as of the monmap epoch `releaseEpoch`.
     var release = CephRelease.pacific
-    var levelEpoch: UInt32 = 0
+    var releaseEpoch: UInt32 = 0
 
     init(_ simulation: Simulation) { self.simulation = simulation }
 

@@ -57,13 +57,13 @@ extension InvariantChecker {
     /// Checks that the cluster's release never falls, and never exceeds what a quorum member supports.
     func checkRelease(of monitor: Monitor) {
         let found = monitor.release
-        if monitor.monmap.epoch > levelEpoch {
+        if monitor.monmap.epoch > releaseEpoch {
             if found < release {
                 report(
                     .release, "monmap \(monitor.monmap.epoch) is at \(found), one before it was at \(release)"
                 )
             }
-            levelEpoch = monitor.monmap.epoch
+            releaseEpoch = monitor.monmap.epoch
             release = found
         }
         for host in simulation.hosts where monitor.quorum.contains(monitor.monmap.rank(of: host.name) ?? -1) {

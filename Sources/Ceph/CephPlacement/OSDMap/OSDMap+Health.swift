@@ -178,7 +178,7 @@ extension OSDMap {
 
     /// The newest release that all up OSDs support, if the map does not require it yet. A 16.2 OSD also sets
     /// reef's feature bit, so a release counts only together with all earlier ones.
-    private func releaseToRequire(upTo newest: CephRelease) -> CephRelease? {
+    private func releaseToRequire(upTo limit: CephRelease) -> CephRelease? {
         let features = upOSDFeatures
         let releases: [(bit: CephFeatures, release: CephRelease)] = [
             (.serverMimic, .mimic), (.serverNautilus, .nautilus), (.serverOctopus, .octopus),
@@ -186,7 +186,7 @@ extension OSDMap {
             (.serverSquid, .squid),
             (.serverTentacle, .tentacle),
         ]
-        let reached = releases.prefix { features.contains($0.bit) && $0.release <= newest }
+        let reached = releases.prefix { features.contains($0.bit) && $0.release <= limit }
         guard let newest = reached.last?.release else { return nil }
         return requireOSDRelease < newest ? newest : nil
     }

@@ -33,10 +33,10 @@ enum StoreTasks {
         let engine = try engineOfNewStore(configuration)
         var map = try InitialMonMap.make(configuration)
         // The release decides which options exist, and so whether cephx is on.
-        var leveled = configuration
-        leveled.options.release =
+        var versioned = configuration
+        versioned.options.release =
             map.isOfNewCluster ? try newCluster(configuration, keyring: nil).release : map.release
-        let keyring = try firstKeys(leveled)
+        let keyring = try firstKeys(versioned)
         let cluster = map.isOfNewCluster ? try newCluster(configuration, keyring: keyring) : nil
         if let cluster {
             map.minMonRelease = cluster.release
