@@ -26,6 +26,6 @@ extension StoreHolder {
     static func refuse(_ path: String) throws {
         guard let holder = try? find(of: path) else { return }
         throw StoreError(
-            .locked, "\(path) is open in \(holder); stop it first, or work on a copy of the directory")
+            .locked, "\(path) is open in \(holder); stop it first")
     }
 }
