@@ -6,6 +6,7 @@ import Synchronization
 final class FailingTasks: Sendable {
     enum Task: Hashable {
         case listening
+        case movingStoreBack
         case savingRepairSettings
         case touchingHeartbeatFile
         /// Writing the named file in the data directory.

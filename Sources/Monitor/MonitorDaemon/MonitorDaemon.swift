@@ -31,6 +31,8 @@ package final class MonitorDaemon: @unchecked Sendable {
     var storeFault: StoreError?
     /// How often this process has returned to a store that it had taken for corrupt.
     let returns: Int
+    /// Why the store is still in a scratch directory.
+    private var moveFailure: String?
     var runningVerification: EventLoopFuture<Bool>?
     var settingsSaver: RepairSettingsSaver?
     var environment: DaemonEnvironment?
@@ -61,7 +63,8 @@ package final class MonitorDaemon: @unchecked Sendable {
         let steps = StartSteps(configuration: configuration)
         try steps.requireOptions()
         if case .none = handover {
-            try StoreTasks.finishMove(in: configuration.dataDirectory, configuration.options, log)
+            moveFailure = try StoreTasks.finishMove(
+                in: configuration.dataDirectory, configuration.options, log)
             try steps.requireFiles()
         } else {
             try StoreTasks.requireFreeSpace(configuration)
@@ -184,6 +187,7 @@ package final class MonitorDaemon: @unchecked Sendable {
     private func makeMonitor(_ snapshot: KeySnapshot) throws -> (MonitorNetwork, OwnAddresses, Int) {
         let environment = try DaemonEnvironment(
             loop: loop, store: store, dataDirectory: configuration.dataDirectory, log: log)
+        if let moveFailure { environment.failingTasks.failed(.movingStoreBack, moveFailure) }
         let monmap = try MonMap.stored(in: store)
         let monitor = Monitor(
             name: configuration.id, monmap: monmap, environment: environment,

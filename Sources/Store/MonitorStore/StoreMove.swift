@@ -48,18 +48,18 @@ package final class StoreMove {
 
     /// Brings a store that is away back into its data directory. The monitor and `compact` call this before they open a store.
     /// - Parameters:
-    ///   - percent: the share of the disk that must stay free, if the store can also be used where it is.
+    ///   - spare: the bytes that must stay free, if the store can also be used where it is.
     ///   - report: receives lines for the operator.
     /// - Returns: false if the store was not away.
     @discardableResult
     package static func finishInterrupted(
-        in directory: MonitorDirectory, sparing percent: Int = 0, report: (String) -> Void
+        in directory: MonitorDirectory, sparing spare: UInt64 = 0, report: (String) -> Void
     ) throws -> Bool {
         let source = directory.unfinishedMove?.source ?? directory.linkedScratchCopy
         guard source != nil || directory.unfinishedMove != nil else { return false }
         let move = try StoreMove(directory)
         if let source { report("finishing the interrupted move from \(source)") }
-        try move.resume(sparing: percent)
+        try move.resume(sparing: spare)
         if let source, FileSystem.exists(source) {
             report("kept \(source): remove it once no copy of this data directory needs it")
         }
@@ -67,9 +67,12 @@ package final class StoreMove {
     }
 
     /// Finishes an interrupted move, if there is one.
-    package func resume(sparing percent: Int = 0) throws {
-        try? FileSystem.removeTree(directory.linkReplacement)
-        if let copy = directory.linkedScratchCopy { return try replaceLink(to: copy, sparing: percent) }
+    package func resume(sparing spare: UInt64 = 0) throws {
+        for leftover in [directory.linkReplacement, UnfinishedDirectory.path(for: directory.linkReplacement)]
+        {
+            try? FileSystem.removeTree(leftover)
+        }
+        if let copy = directory.linkedScratchCopy { return try replaceLink(to: copy, sparing: spare) }
         guard let record = MoveRecord(in: database) else { return }
         guard let source = record.source, (try? FileStatus(notFollowing: source))?.isDirectory == true else {
             throw StoreError(.notAStore, record.description)
@@ -145,12 +148,18 @@ package final class StoreMove {
 
     /// Copies a linked store into the data directory, and exchanges the link for it last. A failure therefore leaves the link,
     /// through which the store still opens. The linked store stays, because a copy of the data directory has the same link.
-    private func replaceLink(to copy: String, sparing percent: Int) throws {
+    private func replaceLink(to copy: String, sparing spare: UInt64) throws {
         let home = directory.linkReplacement
-        try requireSpace(toMoveBack: copy, sparing: percent)
+        try requireSpace(toMoveBack: copy, sparing: spare)
         try verify(copy)
         defer { try? FileSystem.removeTree(home) }
-        try step { try DatabaseDirectory.duplicate(copy, as: home) }
+        do {
+            try step { try DatabaseDirectory.duplicate(copy, as: home) }
+        } catch let error as StoreError {
+            throw StoreError(
+                error.kind, "cannot move the store back from \(copy), its only copy: \(error)",
+                code: error.code)
+        }
         try step { try FileSystem.write([], to: "\(home)/LOCK", mode: 0o600) }
         try StoreAccess(ofDatabase: copy).apply(toDatabase: home)
         let sourceLock = lock
@@ -160,11 +169,10 @@ package final class StoreMove {
         try step { try FileSystem.syncDirectory(FileSystem.parent(of: database)) }
     }
 
-    private func requireSpace(toMoveBack copy: String, sparing percent: Int) throws {
+    private func requireSpace(toMoveBack copy: String, sparing spare: UInt64) throws {
         let parent = FileSystem.parent(of: database)
         guard let space = DiskSpace(of: parent) else { return }
-        let spared = space.total / 100 * UInt64(clamping: min(percent, 100))
-        let needed = DatabaseDirectory.size(of: copy) + CompactionSpace.headroom + spared
+        let needed = DatabaseDirectory.size(of: copy) + CompactionSpace.headroom + spare
         guard needed > space.free else { return }
         throw StoreError(
             .inputOutput,

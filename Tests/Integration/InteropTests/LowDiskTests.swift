@@ -110,23 +110,23 @@ import Testing
             #expect(run.status != 0 && run.errorText.contains(holder), "\(run.errorText)")
         }
         try Program.run("mv", [holder + "~", holder])
-        try cluster.start("a")
+        try cluster.start("a", "--mon-data-avail-warn=1")
         #expect(try monctl(cluster, "fsid").status == 0)
         #expect(try Program.run("test", ["-L", "\(cluster.dataDirectory())/store.db"]).status == 1)
         #expect(cluster.log().contains("kept \(holder)"))
     }
 
-    @Test func `A monitor starts on a linked scratch copy that its disk has no space for`() throws {
+    @Test func `A monitor keeps a linked scratch copy and warns, if its own disk would be low`() throws {
         let cluster = try OwnCluster()
         let scratch = try TemporaryDirectory()
         cluster.stop()
         let holder = "\(scratch.path)/monstore-compact.1"
-        // A sparse file makes the store larger than the disk's free space.
-        let script = "mkdir $1; mv $0/store.db $1; ln -s $1/store.db $0; truncate -s 8T $1/store.db/LOG.old.1"
+        let script = "mkdir $1; mv $0/store.db $1; ln -s $1/store.db $0"
         try Program.run("sh", ["-c", script, cluster.dataDirectory(), holder])
-        try cluster.start("a")
-        #expect(try monctl(cluster, "fsid").status == 0)
-        #expect(cluster.log().contains("cannot move the store back from \(holder)"))
+        try cluster.start("a", "--mon-data-avail-warn=100")
+        try waitUntil("the health warning") {
+            try monctl(cluster, "health", "detail").text.contains("cannot move the store back from \(holder)")
+        }
     }
 
     @Test(arguments: ["leveldb", "rocksdb"])

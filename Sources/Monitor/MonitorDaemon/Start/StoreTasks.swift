@@ -167,17 +167,20 @@ enum StoreTasks {
     }
 
     /// Finishes a move of the store that a kill or a power loss has interrupted.
-    static func finishMove(in path: String, _ options: MonitorOptions, _ log: FileLog) throws {
-        guard let directory = try? MonitorDirectory(path: path) else { return }
-        // The monitor starts only above this limit, which is compared with whole percents.
-        let critical: Int = options.int(.mon_data_avail_crit)
+    /// - Returns: why the store stays on another disk, where the monitor can still use it; nil if it is in its data directory.
+    static func finishMove(in path: String, _ options: MonitorOptions, _ log: FileLog) throws -> String? {
+        guard let directory = try? MonitorDirectory(path: path) else { return nil }
+        // A store that works where it is must not move to a disk on which it could not grow or be compacted.
+        let lowPercent: Int = options.int(.mon_data_avail_warn)
+        let low = (DiskSpace(of: path)?.total ?? 0) / 100 * UInt64(clamping: min(lowPercent, 100))
+        let spare = DatabaseDirectory.size(of: directory.database) + low
         do {
-            try StoreMove.finishInterrupted(in: directory, sparing: min(critical, 99) + 1) {
-                log.note($0, level: -1)
-            }
-        } catch  where directory.unfinishedMove == nil {
+            try StoreMove.finishInterrupted(in: directory, sparing: spare) { log.note($0, level: -1) }
+            return nil
+        } catch {
             // Only the record of a move keeps a store from opening.
-            log.note("warning: \(error)", level: -1)
+            guard directory.unfinishedMove == nil else { throw error }
+            return "\(error)"
         }
     }
 
