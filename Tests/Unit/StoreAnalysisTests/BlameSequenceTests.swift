@@ -54,6 +54,22 @@ struct BlameSequenceTests {
         #expect(changes.omitted == 5)
     }
 
+    @Test mutating func `An OSD exists from its creation until its removal`() throws {
+        // The fields that `osd new` and `osd rm` set.
+        try story.commit {
+            $0.newWeight[3] = OSDWeight.in
+            $0.newState[3] = .new
+            $0.newUUID[3] = CephUUID(high: 3, low: 3)
+        }
+        let state = story.map.state(of: 3)
+        try story.commit {
+            $0.newState[3] = state
+            $0.newUUID[3] = .zero
+        }
+        #expect(try blame("osd", "3", "exists").shown.map(\.new) == [nil, "yes"])
+        #expect(try blame("osd", "3", "reweight").shown.map(\.new) == [nil, "1"])
+    }
+
     @Test func `An OSD that never existed has no changes`() throws {
         #expect(try blame("osd", "7").shown.isEmpty)
     }
@@ -62,6 +78,7 @@ struct BlameSequenceTests {
         try story.store.commit(
             ("mon_config_key", "config/osd/debug_ms", ByteBuffer(string: "1/5")),
             ("mon_config_key", "color", ByteBuffer(string: "blue")))
+        try story.store.commit("kv", 1, KeyValueVersion())
         let changes = try blame("config", "debug_ms").shown + blame("config-key", "color").shown
         #expect(changes.map(\.title) == ["osd debug_ms 1/5", "value 4 bytes"])
         #expect(changes.allSatisfy { $0.verdict == nil })

@@ -122,7 +122,10 @@ struct BlameTests {
     }
 
     @Test func `Unknown subjects are rejected`() {
-        for words in [[], ["pools"], ["pool"], ["flag", "noout", "x"], ["crush", "x"]] {
+        for words in [
+            [], ["pools"], ["pool"], ["flag", "noout", "x"], ["flag", "nout"], ["osd", "0", "wieght"],
+            ["crush", "x"],
+        ] {
             #expect(throws: BlameSubject.Unknown.self) { try BlameSubject(words) }
         }
     }

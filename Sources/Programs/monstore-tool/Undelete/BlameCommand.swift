@@ -20,7 +20,7 @@ struct BlameCommand: ParsableCommand {
             monstore-tool PATH blame flag noout
 
             Other objects: config SECTION, config-key KEY, rule NAME, crush, profile NAME, fs NAME [SETTING] and module NAME. \
-            An OSD has the fields weight, location, class, reweight (0 when it is out), primary-affinity and exists.
+            An OSD has the fields weight, location (its own bucket), class, reweight (0 when it is out), primary-affinity and exists.
 
             The last changes of each field are shown, newest first. If daemons made them all, the last change by a client \
             is added. A command \

@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import CephPlacement
 
 /// The object of a `blame` query, such as a pool or an option.
 package struct BlameSubject: Hashable, Sendable {
@@ -40,6 +41,17 @@ package struct BlameSubject: Hashable, Sendable {
         // `osd.3` and `3` are the same.
         self.name = kind == .osd && name.hasPrefix("osd.") ? String(name.dropFirst(4)) : name
         part = words.count == names + 2 ? words[names + 1] : nil
+        if kind == .flag { try Self.require(name, among: Self.flags, as: "flag") }
+        if kind == .osd, let part { try Self.require(part, among: Self.osdFields, as: "field") }
+    }
+
+    private static let flags =
+        ["pause"] + OSDMapFlags(rawValue: .max).names(at: .newest).split(separator: ",").map(String.init)
+    private static let osdFields = ["weight", "location", "class", "reweight", "primary-affinity", "exists"]
+
+    private static func require(_ word: String, among known: [String], as noun: String) throws(Unknown) {
+        guard !known.contains(word) else { return }
+        throw Unknown(description: "unknown \(noun) '\(word)'; choose from: \(known.joined(separator: ", "))")
     }
 
     /// The kind and name, such as `pool rbd`.

@@ -192,19 +192,19 @@ extension BlameVersions {
             touch.values = Self.parts(of: osd, in: try CrushMap.decode(from: incremental.crush))
             touch.gone = Set(["weight", "location", "class"]).subtracting(touch.values.keys)
         }
+        // An incremental holds the state bits to toggle. Only a removal also clears the uuid.
+        let toggled = incremental.newState[osd] ?? []
+        if toggled.contains(.exists), incremental.newUUID[osd] == .zero {
+            touch.gone.formUnion(["exists", "reweight", "primary-affinity"])
+            return touch
+        }
+        // `osd new` sets a weight, which makes the OSD exist. Old releases toggle the bit instead.
+        if toggled.contains(.exists) || toggled.contains(.new) && incremental.newWeight.contains(osd) {
+            touch.values["exists"] = "yes"
+        }
         if let weight = incremental.newWeight[osd] { touch.values["reweight"] = weightText(weight) }
         if let affinity = incremental.newPrimaryAffinity[osd] {
             touch.values["primary-affinity"] = weightText(affinity)
-        }
-        if let state = incremental.newState[osd] {
-            // An incremental holds the state bits to toggle; only a new OSD has a uuid in it.
-            if state.contains(.exists) {
-                if incremental.newUUID.contains(osd) {
-                    touch.values["exists"] = "yes"
-                } else {
-                    touch.gone.insert("exists")
-                }
-            }
         }
         return touch.values.isEmpty && touch.gone.isEmpty ? nil : touch
     }
