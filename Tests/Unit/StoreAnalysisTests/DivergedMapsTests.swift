@@ -40,6 +40,13 @@ import Testing
         #expect(rescue.osdMap.pools[pool]?.snapEpoch == rescue.osdMap.epoch)
     }
 
+    @Test mutating func `a pool keeps the PGs that the other side has split`() throws {
+        rival.pools[pool]?.pgNum = 4096
+        let joined = try rescue(osd0: beforeSplit).osdMap.pools[pool]
+        #expect(joined?.pgNum == 4096)
+        #expect(joined?.pgNumPending == 4096)
+    }
+
     @Test func `the chosen side's map is continued, even if its only OSD is on both sides`() throws {
         #expect(try rescue(osd0: beforeSplit).osdMaps.diverged?.base.modified == store.newestOSDMap?.modified)
     }

@@ -14,8 +14,8 @@ package struct SeenMap: Sendable {
 /// Two histories of one cluster: OSDs know maps that the recovered monitors never had.
 ///
 /// An OSD deletes the PGs of every pool that the next map lacks. The next map therefore has the pools of both
-/// histories. Its counters are above those of all known maps, so that no epoch, pool id or snapshot id is issued again. The
-/// rest comes from a map that OSDs have followed.
+/// histories. Nothing that OSDs have acted on goes backwards in it: the epoch, pool ids, snapshot ids and numbers of PGs are
+/// at least those of every known map. The rest comes from one side.
 struct DivergedMaps {
     let joined: OSDMap
     /// The map that ``joined`` continues.
@@ -47,7 +47,7 @@ struct DivergedMaps {
         joined.modified = known.map(\.modified).max() ?? base.modified
         joined.epoch = (known.map(\.epoch).max() ?? base.epoch) &+ 1
         joined.crc = nil
-        for map in known { joined.skipSnapshotIDs(of: map) }
+        for map in known { joined.raisePoolCounters(to: map) }
         self.joined = joined
         returned = joined.pools.keys.filter { !newest.pools.contains($0) }.map {
             joined.poolNames[$0] ?? "\($0)"
@@ -74,12 +74,22 @@ struct DivergedMaps {
 }
 
 extension OSDMap {
-    /// Removing a snapshot also destroys any other snapshot of the pool that has the same id.
-    fileprivate mutating func skipSnapshotIDs(of other: OSDMap) {
+    fileprivate mutating func raisePoolCounters(to other: OSDMap) {
         for (id, theirs) in other.pools {
-            guard var pool = pools[id], pool.snapSeq < theirs.snapSeq else { continue }
-            pool.snapSeq = theirs.snapSeq
-            pool.snapEpoch = epoch
+            guard var pool = pools[id] else { continue }
+            // Removing a snapshot also destroys any other snapshot of the pool that has the same id.
+            if pool.snapSeq < theirs.snapSeq {
+                pool.snapSeq = theirs.snapSeq
+                pool.snapEpoch = epoch
+            }
+            // OSDs can split PGs at any time, but abort on a merge that they have not prepared.
+            if pool.pgNum < theirs.pgNum, pool.createTime == theirs.createTime {
+                pool.pgNum = theirs.pgNum
+                pool.pgNumPending = theirs.pgNum
+                pool.pgNumTarget = theirs.pgNumTarget
+                pool.pgpNum = theirs.pgpNum
+                pool.pgpNumTarget = theirs.pgpNumTarget
+            }
             pools[id] = pool
         }
     }

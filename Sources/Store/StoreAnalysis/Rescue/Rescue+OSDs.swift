@@ -29,11 +29,11 @@ extension Rescue {
     /// OSDs whose own maps are not among the inputs, and that may have seen pools that this store does not know. In a single
     /// history, these are the OSDs that are up. After a split, any OSD may have followed the other side for a while.
     package var unreadOSDs: [Int32] {
-        let read = readOSDs
-        let hasSplit = hasSplitOSDMap
-        return osdMap.osdNumbers.filter { osd in
-            osdMap.exists(osd) && !read.contains(osd) && (hasSplit || osdMap.isUp(osd))
-        }
+        let suspects =
+            hasSplitOSDMap
+            ? ([osdMap] + rivalMaps).flatMap { $0.osdNumbers.filter($0.exists) }
+            : osdMap.osdNumbers.filter(osdMap.isUp)
+        return Set(suspects).subtracting(readOSDs).sorted()
     }
 
     package var poolClashes: [PoolClash] {
