@@ -134,8 +134,11 @@ struct PaddedLogTests {
         let reader = Reader()
         Thread.detachNewThread { reader.readUntilStopped(database) }
         defer { reader.stop() }
-        while reader.snapshots.load(ordering: .relaxed) < Tier.count(1000, long: 100_000) {
+        for _ in 0..<Tier.count(40, long: 4000) {
+            let before = reader.snapshots.load(ordering: .relaxed)
             for number in 0..<100 { try store.write(bytes: 1500, sync: number % 10 == 0) }
+            // Each flush makes the reader start again, so constant flushes could starve it.
+            try waitUntil("a snapshot") { reader.snapshots.load(ordering: .relaxed) > before }
             // A short log keeps the reader busy with the last block.
             try store.flush()
         }
