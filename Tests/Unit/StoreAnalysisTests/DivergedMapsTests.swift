@@ -42,7 +42,9 @@ import Testing
 
     @Test mutating func `a pool keeps the PGs that the other side has split`() throws {
         rival.pools[pool]?.pgNum = 4096
-        let joined = try rescue(osd0: beforeSplit).osdMap.pools[pool]
+        let rescue = try rescue(osd0: beforeSplit)
+        #expect(rescue.losses.contains { $0.what.hasPrefix("the lower pg_num of") })
+        let joined = rescue.osdMap.pools[pool]
         #expect(joined?.pgNum == 4096)
         #expect(joined?.pgNumPending == 4096)
     }

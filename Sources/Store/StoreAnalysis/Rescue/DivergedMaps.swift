@@ -22,6 +22,8 @@ struct DivergedMaps {
     let base: OSDMap
     /// The pools that the newest store does not know.
     let returned: [String]
+    /// The pools that have fewer PGs in some of the known maps than in ``joined``.
+    let resized: [String]
 
     /// Nil if the OSDs' maps are of the same history.
     /// - Parameters:
@@ -49,6 +51,10 @@ struct DivergedMaps {
         joined.crc = nil
         for map in known { joined.raisePoolCounters(to: map) }
         self.joined = joined
+        let resized = joined.pools.filter { id, pool in
+            (known + seen).contains { map in map.pools[id].map { $0.pgNum < pool.pgNum } == true }
+        }
+        self.resized = resized.keys.map { joined.poolNames[$0] ?? "\($0)" }
         returned = joined.pools.keys.filter { !newest.pools.contains($0) }.map {
             joined.poolNames[$0] ?? "\($0)"
         }
@@ -82,7 +88,8 @@ extension OSDMap {
                 pool.snapSeq = theirs.snapSeq
                 pool.snapEpoch = epoch
             }
-            // OSDs can split PGs at any time, but abort on a merge that they have not prepared.
+            // A merge that OSDs have not prepared leaves PGs unreadable. A split across the gap in the epochs only aborts
+            // an OSD until it has split all its PGs.
             if pool.pgNum < theirs.pgNum, pool.createTime == theirs.createTime {
                 pool.pgNum = theirs.pgNum
                 pool.pgNumPending = theirs.pgNum

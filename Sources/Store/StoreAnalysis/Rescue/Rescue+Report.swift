@@ -114,7 +114,19 @@ extension Rescue {
             meaning:
                 "each history numbers its snapshots itself, and the removal of one, even in the past, destroys any other with "
                 + "the same id. To keep such snapshots, copy the OSDs' disks before they start")
-        return clashes + [changes, snapshots]
+        return clashes + resizedPools + [changes, snapshots]
+    }
+
+    private var resizedPools: [RescueLoss] {
+        guard let pools = osdMaps.diverged?.resized, !pools.isEmpty else { return [] }
+        return [
+            RescueLoss(
+                what: "the lower pg_num of \(pools.joined(separator: ", "))",
+                meaning:
+                    "the new map has the highest one. An OSD that last saw a lower one can abort at its start, with "
+                    + "'p != pg_slots.end()', until it has split its PGs. Start such an OSD again and again, and do not wipe it"
+            )
+        ]
     }
 
     private static let adviceOnOpenDisks =
