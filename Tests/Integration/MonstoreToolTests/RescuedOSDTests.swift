@@ -1,3 +1,5 @@
+import CephEncoding
+import CephPlacement
 import Foundation
 import TestSupport
 import Testing
@@ -61,6 +63,22 @@ import Testing
         let chosen = try staged.run(words + ["--side", old])
         #expect(
             chosen.text.contains("leaving out local OSDs of 9e46f91c"), "\(chosen.text)\(chosen.errorText)")
+    }
+
+    @Test func `OSDs of two histories on one host keep their own epochs`() throws {
+        let osds = [try makeOSD(0, epoch: 18), try makeOSD(1, epoch: 20)]
+        let file = URL(filePath: "\(osds[0])/newest")
+        var rival = try OSDMap.decode(from: .init(bytes: Data(contentsOf: file)))
+        rival.modified = UTime(seconds: rival.modified.seconds + 60)
+        try Data(rival.encodedWithCRC(features: rival.encodingFeatures).bytes.readableBytesView).write(
+            to: file)
+        try Tool.run("\(osds[0])/maps", "set", "osdmap", "full_18", "in", file.path, "--no-undo")
+        let words = [
+            "\(directory.path)/ceph-a", "rescue", "--dry-run", "--members", "a=127.0.0.1", "--osd-maps",
+        ]
+        let plan = try staged.run(words + osds + ["--side", "osd.0@062ada58"])
+        #expect(plan.text.contains("epochs 1 to 18"), "\(plan.text)\(plan.errorText)")
+        #expect(plan.text.contains("osd.1, on the other side"), "\(plan.text)")
     }
 
     @Test func `A dead OSD is reported, and the maps of the other OSDs are still used`() throws {

@@ -108,29 +108,40 @@ private struct Outage {
     private func checkResult(_ result: ProgramResult, from chosen: [SavedSource]) throws {
         let label = "\(label): from \(chosen.map { $0.path.suffix(2) }): \(result.errorText)\(result.text)"
         try #require(result.status == 0, "\(label)")
-        if result.text.contains("two pools had the same id") {
-            #expect(result.text.contains(/(?m)^  [12]\. BEFORE you start/), "\(label)")
-            #expect(result.text.contains("the monitor is not started"), "\(label)")
-        }
         let found = try items(in: target)
         let cluster = try StoreProfile(SnapshotStore(path: "\(target)/store.db")).cluster
         let own = sources.filter { $0.truth.cluster == cluster }
         let removed = Set(own.flatMap(\.truth.removed))
-        // An OSD deletes the pools that the new map lacks, whichever side it was on.
-        for osd in own where osd.osd != nil {
-            let lost = Self.pools(osd.truth.items).subtracting(found).subtracting(removed)
-            #expect(lost.isEmpty || result.text.contains("two pools had the same id"), "\(label)")
-        }
+        try checkOSDs(own.filter { $0.osd != nil }, result.text, label)
         let intact = chosen.filter { $0.damage == nil || $0.damage == .syncForce }
         for item in Set(intact.flatMap(\.truth.items)).subtracting(found).subtracting(removed) {
-            #expect(
-                result.text.contains(item) || item.hasPrefix("pool") && result.text.contains("same id"),
-                "\(item): \(label)")
+            #expect(result.text.contains(item), "\(item): \(label)")
         }
         guard intact.count == chosen.count else { return }
         let expected = intact.max { $0.truth.precedes($1.truth) }?.truth.items ?? []
         #expect(
             found.subtracting(Self.pools(found)) == expected.subtracting(Self.pools(expected)), "\(label)")
+    }
+
+    /// An OSD must find its own newest map among those of the new store, or be kept out. Otherwise it would delete pools.
+    private func checkOSDs(_ osds: [SavedSource], _ plan: String, _ label: String) throws {
+        let store = try SnapshotStore(path: "\(target)/store.db")
+        let newest = try #require(StoreProfile(store).osdMap)
+        let step = plan.firstMatch(of: /(?m)^  [12]\. .* systemctl mask --now (.*)/)?.1 ?? ""
+        let masked = step.split(separator: " ").map(String.init)
+        let strays = try osds.filter {
+            try !newest.continues(#require(StoreProfile($0.truth.store).osdMap), in: store)
+        }
+        let units = strays.compactMap(\.osd).map { "ceph-osd@\($0)" }
+        #expect(Set(units).isSubset(of: masked), "\(label)")
+        #expect(masked.isEmpty || plan.contains("the monitor is not started"), "\(label)")
+        #expect(osds.isEmpty || strays.count < osds.count, "no OSD is left: \(label)")
+        let pools = try Self.pools(items(in: target))
+        for osd in osds where !masked.contains("ceph-osd@\(osd.osd ?? -1)") {
+            let lost = Self.pools(osd.truth.items).subtracting(pools).subtracting(
+                sources.flatMap(\.truth.removed))
+            #expect(lost.isEmpty, "\(label)")
+        }
     }
 
     /// Whether the sources are intact states of one history, so that no question is allowed.

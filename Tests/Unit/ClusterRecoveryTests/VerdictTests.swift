@@ -273,7 +273,7 @@ struct Verdicts {
 
     /// The items that the life has created, whose names begin with `n`.
     static func items(of source: StoreSource) -> Set<String> {
-        let pools = OSDMapSource.newestMap(in: source)?.poolNames.values.map { "pool \($0)" } ?? []
+        let pools = source.newestOSDMap?.poolNames.values.map { "pool \($0)" } ?? []
         let keys = RescuedAuth.newest(in: source)?.state.keys.secrets.keys.map { "key \($0)" } ?? []
         let configKeys = source.keys(of: StorePrefix.configKeys).map { "config-key \($0)" }
         return Set((pools + keys + configKeys).filter { $0.contains(/[ .]n\d+$/) })

@@ -16,7 +16,7 @@ import Testing
 
     init() throws {
         let stored = try DamagedStore(.reef).store
-        let map = try #require(OSDMapSource.newestMap(in: StoreSource(name: "old", stored)))
+        let map = try #require(StoreSource(name: "old", stored).newestOSDMap)
         // All OSDs run.
         var history = MapHistory(map)
         try history.commit(at: 1_999_999_999) { change in
@@ -171,7 +171,7 @@ import Testing
         let read = osds.filter { _ in Int.random(in: 0..<4, using: &random) > 0 }.shuffled(using: &random)
         let seen = read.map { SeenMap(osd: $0.number, map: $0.seen) }
         // A rescue needs at least one store with an OSD map.
-        guard stores.contains(where: { OSDMapSource.newestMap(in: $0) != nil }) else { return false }
+        guard stores.contains(where: { $0.newestOSDMap != nil }) else { return false }
         let rescue = try rescue(stores, seen)
         for osd in osds {
             let losses = osd.losses(with: rescue.osdMap)

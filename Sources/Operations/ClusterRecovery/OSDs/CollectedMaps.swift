@@ -1,12 +1,13 @@
+import CephPlacement
+import MonitorStore
 import StoreAnalysis
 import SystemSupport
 
-/// The osdmaps that `ceph-objectstore-tool` has extracted from OSDs, in one store per cluster.
+/// The osdmaps that `ceph-objectstore-tool` has extracted from OSDs, in one store per cluster and history.
 ///
-/// Each OSD's newest map is also kept in a file next to the database, because OSDs may have diverged histories and the
-/// store holds only one of them.
+/// Each OSD's newest map is also kept in a file next to the database, which shows how far that OSD has come.
 struct CollectedMaps {
-    /// The OSDs that were read, by the path of their store. The last component of that path is the cluster's fsid.
+    /// The OSDs that were read, by the path of their store. The last component of that path begins with the cluster's fsid.
     private(set) var stores: [String: [OSDDirectory]] = [:]
     /// The errors of OSDs that could not be read.
     private(set) var failures: [RecoveryError] = []
@@ -14,18 +15,19 @@ struct CollectedMaps {
     /// - Parameter directory: an unused path.
     init(of osds: [OSDDirectory], in directory: String, report: (String) -> Void) throws {
         try FileSystem.makeDirectories(directory)
-        var found: [(osd: OSDDirectory, file: String, cluster: String, epoch: UInt32)] = []
+        var found: [(osd: OSDDirectory, file: String, map: OSDMap?)] = []
         for (index, osd) in osds.enumerated() {
             report("extracting osdmaps from \(osd.path)")
             let file = "\(directory)/.\(index)"
             do {
-                let map = try osd.newestMap(keptIn: file)
-                found.append((osd, file, map?.fsid.description ?? osd.cluster ?? "maps", map?.epoch ?? 0))
+                found.append((osd, file, try osd.newestMap(keptIn: file)))
             } catch { note(error, of: osd) }
         }
-        // The tool appends only later epochs. In any other order it could continue one history with another's maps.
-        for (osd, file, cluster, _) in found.sorted(by: { $0.epoch > $1.epoch }) {
-            let store = "\(directory)/\(cluster)"
+        // The tool appends only later epochs, so each store begins with the OSD that has come furthest in its history.
+        for (osd, file, map) in found.sorted(by: { $0.map?.epoch ?? 0 > $1.map?.epoch ?? 0 }) {
+            let first = "\(directory)/\(map?.fsid.description ?? osd.cluster ?? "maps")"
+            let own = stores[first] == nil ? first : "\(first).\(stores.count + 1)"
+            let store = stores.keys.sorted().first { $0.hasPrefix(first) && Self.store($0, has: map) } ?? own
             try FileSystem.makeDirectories(store)
             if FileSystem.exists(file) {
                 try FileSystem.rename(file, to: "\(store)/osd.\(osd.number)\(Self.suffix)")
@@ -35,6 +37,15 @@ struct CollectedMaps {
                 stores[store, default: []].append(osd)
             } catch { note(error, of: osd) }
         }
+    }
+
+    /// Whether a store of collected maps is on the history of an OSD's newest map.
+    private static func store(_ path: String, has map: OSDMap?) -> Bool {
+        guard let map else { return true }
+        guard let store = try? SnapshotStore(path: MonitorDirectory(path: path).database) else {
+            return false
+        }
+        return StoreProfile(store).osdMap?.continues(map, in: store) == true
     }
 
     private mutating func note(_ error: any Error, of osd: OSDDirectory) {

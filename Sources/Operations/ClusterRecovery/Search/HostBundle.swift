@@ -52,7 +52,7 @@ package struct HostBundle {
             Deployment(dataDirectory: found.monitors.first ?? found.osds.first?.path ?? ""))
     }
 
-    /// Extracts the OSDs' maps into one store per cluster.
+    /// Extracts the OSDs' maps into one store per cluster and history.
     /// - Returns: `directory`, or nil if no OSD could be read.
     private static func collectMaps(of osds: [OSDDirectory], in directory: String, _ context: RecoveryContext)
         throws -> String?

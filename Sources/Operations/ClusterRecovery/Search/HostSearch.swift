@@ -14,7 +14,7 @@ struct HostSearch {
     private(set) var osds: [OSDDirectory] = []
     private(set) var keyrings: [String] = []
 
-    /// The directory in a ``HostBundle`` that has the maps extracted from OSDs, as one store per cluster.
+    /// The directory in a ``HostBundle`` that has the maps extracted from OSDs, as one store per cluster and history.
     static let collectedMaps = "osd-maps"
 
     /// - Parameter root: `/`, the disk of another host, or a copy of its `/var/lib/ceph`.

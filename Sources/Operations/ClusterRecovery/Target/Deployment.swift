@@ -114,7 +114,15 @@ package enum Deployment: String, CaseIterable, Sendable {
                 "\(self == .rook ? "" : "on every host with OSDs: ")\(startOSDsCommand(in: rescue.monMap))")
             steps.append(restartDaemonsStep(rescue.monMap))
         }
-        return rescue.poolClashes.map(\.step) + steps + [restartClientsStep]
+        return maskSteps(for: rescue) + steps + [restartClientsStep]
+    }
+
+    /// Capabilities keep an OSD out only if cephx is enabled, which it always is with Rook and MicroCeph.
+    private func maskSteps(for rescue: Rescue) -> [String] {
+        guard !rescue.keptOutOSDs.isEmpty, self != .rook, self != .microceph else { return [] }
+        let prefix = self == .cephadm ? "ceph-\(rescue.osdMap.fsid)@osd." : "ceph-osd@"
+        let units = rescue.keptOutOSDs.map { "\(prefix)\($0)" }.joined(separator: " ")
+        return ["on every host with an OSD that is kept out: systemctl mask --now \(units)"]
     }
 
     private func addStepForUnknownMonitors(to steps: inout [String], _ map: MonMap) {

@@ -25,7 +25,7 @@ package struct RecoveredMonitor {
         let chown = deployment.chownCommand(for: dataDirectory)
         steps = [chown].compactMap(\.self) + deployment.rescueSteps(rescue, startOf: name)
         // Starting a monitor can start OSDs too, through systemd's targets or Rook's operator.
-        guard canStart, rescue.poolClashes.isEmpty else { return }
+        guard canStart, rescue.keptOutOSDs.isEmpty else { return }
         let standard = deployment.startCommand(of: name, in: map)
         startCommand = given ?? standard.map { (chown.map { "\($0); " } ?? "") + $0 }
         if startCommand == nil, deployment == .rook, Self.kubectlReaches(map.fsid) {

@@ -148,9 +148,9 @@ struct Recover: ParsableCommand {
         )
         if let command = plan.monitor.startCommand {
             try output.line("then start the monitor with:\n\(command)")
-        } else if !rescue.poolClashes.isEmpty {
+        } else if !rescue.keptOutOSDs.isEmpty {
             try output.line(
-                "the monitor is not started, because that can start OSDs, whose PGs must be removed first")
+                "the monitor is not started, because that can start the OSDs that must be kept out")
         }
         if !plan.unsearchedHosts.isEmpty {
             try output.line(
@@ -168,7 +168,7 @@ struct Recover: ParsableCommand {
         if yes {
             guard rescue.mayLosePools, !withoutNewerMaps else { return }
             throw cancelled(
-                "OSDs whose maps are missing may have newer pools, which would be deleted; include those OSDs with --hosts or "
+                "OSDs whose maps are missing may have newer pools, which would be lost; include those OSDs with --hosts or "
                     + "'gather', or pass --without-newer-maps to accept the loss")
         }
         switch Confirmation.ask(

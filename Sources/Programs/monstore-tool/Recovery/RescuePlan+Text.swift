@@ -27,7 +27,9 @@ extension RescuePlan {
             try output.line(
                 "WARNING: the maps of \(names.joined(separator: ", ")) were not read. "
                     + "\(unread.count == 1 ? "This OSD" : "These OSDs") may have other maps than \(newest). "
-                    + "Any pool that this map lacks will be DELETED")
+                    + (rescue.keptOutOSDs.isEmpty
+                        ? "Any pool that this map lacks will be DELETED"
+                        : "The history has split, so every unread OSD will be KEPT OUT of the cluster"))
         }
         if rescue.mayLackMaps {
             try output.line(

@@ -24,6 +24,13 @@ struct SideChoice: ParsableArguments {
             try output.line("side \(number + 1): cluster \(side.cluster?.description ?? "unknown")")
             for line in Self.sources(of: side) { try output.line("  \(line)") }
             try output.line("  only on this side: \(side.items(notIn: sides))")
+            if side.borrowsOSDMap {
+                try output.line(
+                    "  no OSD that was read has followed this side, so the OSDs' osdmap replaces its own")
+            } else if !side.strayOSDs.isEmpty {
+                try output.line(
+                    "  keeps out: \(side.strayOSDs.sorted().map { "osd.\($0)" }.joined(separator: ", "))")
+            }
             let (path, options) = destination(side)
             let monitors = Self.monitors(members, in: path, on: side, of: sides)
             let words = options + ["--members"] + monitors + side.selection.map { "--side=\($0)" }

@@ -4,38 +4,25 @@ import CephPlacement
 import MonitorStore
 import NIOCore
 
-/// The newest OSD maps of several stores: those that were collected from OSDs, and those of monitors.
-/// A cluster's maps are normally the same in every store, but an earlier rescue may have created two histories. The
-/// store with the newest map then takes precedence, other stores add older epochs that lead up to its maps, and
-/// ``DivergedMaps`` restores the pools that only the other history has.
+/// The osdmaps of one history, from several stores: those that were collected from OSDs, and those of monitors.
+/// The store with the newest map takes precedence, and other stores add older epochs that lead up to its maps.
 struct OSDMapSource {
     let newest: StoreSource
-    /// The last map, as OSDs will get it.
+    /// The last map.
     let map: OSDMap
-    /// Epochs without a gap, and the store that each comes from; no store for a map that was newly built.
-    private(set) var epochs: [(epoch: UInt64, source: StoreSource)] = []
-    /// The diverged history that OSDs have seen, but the newest store has not.
-    let diverged: DivergedMaps?
+    /// Epochs without a gap, the newest first, and the store that each comes from.
+    private let epochs: [(epoch: UInt64, source: StoreSource)]
 
     var first: UInt64 { epochs.last?.epoch ?? last }
     var last: UInt64 { UInt64(map.epoch) }
 
     /// Nil if no store has an intact full map.
-    /// - Parameters:
-    ///   - seen: the newest maps of OSDs.
-    ///   - others: the newest maps of OSDs that followed a history which the operator has not chosen.
-    init?(_ sources: [StoreSource], seen: [OSDMap] = [], others: [OSDMap] = []) {
-        let found = sources.compactMap { source in Self.newestMap(in: source).map { (source, $0) } }
+    init?(_ sources: [StoreSource]) {
+        let found = sources.compactMap { source in source.newestOSDMap.map { (source, $0) } }
         guard let best = found.max(by: { $0.1.epoch < $1.1.epoch }) else { return nil }
-        newest = best.0
+        (newest, map) = best
         let same = found.filter { $0.1.fsid == best.1.fsid }.map(\.0)
-        let epochs = Self.epochs(endingWith: best.1, of: [best.0] + same)
-        diverged = DivergedMaps(best.1, seen.filter { $0.fsid == best.1.fsid }, others) { epoch in
-            epochs.first { $0.epoch == epoch }
-                .flatMap { Self.fullMap(epoch, $0.source) }
-        }
-        map = diverged?.joined ?? best.1
-        if diverged == nil { self.epochs = epochs }
+        epochs = Self.epochs(endingWith: best.1, of: [best.0] + same)
     }
 
     private static func epochs(
@@ -67,8 +54,6 @@ struct OSDMapSource {
         else { return false }
         return OSDMapRebuild.apply(change, to: map) != nil
     }
-
-    static func newestMap(in source: StoreSource) -> OSDMap? { source.newestOSDMap }
 
     static func findNewestMap(in source: StoreSource) -> OSDMap? {
         for epoch in source.keys(of: StorePrefix.osdMap).compactMap(fullNumber).sorted(by: >)
@@ -115,7 +100,6 @@ struct OSDMapSource {
             }
             try apply(transaction)
         }
-        if epochs.isEmpty { try apply(map.standaloneEpoch) }
         var counters = StoreTransaction()
         counters.put(.firstCommitted(StorePrefix.osdMap), version: first)
         counters.put(.lastCommitted(StorePrefix.osdMap), version: last)

@@ -19,7 +19,7 @@ package struct RecoverySide {
             if let entry, let theirs = other.entry { return !entry.isRival(of: theirs) }
             guard let map, let theirs = other.map else { return true }
             guard theirs.epoch <= map.epoch else { return other.agrees(with: self) }
-            return DivergedMaps.isOfOneHistory(theirs, map) { epoch in
+            return map.continues(theirs) { epoch in
                 source.flatMap { OSDMapSource.fullMap(epoch, $0) }
             }
         }
@@ -28,6 +28,10 @@ package struct RecoverySide {
     private var members: [Member]
     /// The names of sources that are together only on this side.
     package private(set) var selection: [String] = []
+    /// Whether the cluster's OSDs have all followed one other history. Their osdmap then replaces that of this side.
+    package private(set) var borrowsOSDMap = false
+    /// The OSDs that have followed another history, and that a recovery from this side keeps out.
+    package private(set) var strayOSDs: Set<Int32> = []
 
     package var cluster: CephUUID? { members.lazy.compactMap(\.cluster).first }
     /// The monitor stores and backups, the newest first.
@@ -61,10 +65,23 @@ package struct RecoverySide {
         }
         return sides.map { side in
             let own = side.first { index in sides.count { $0.contains(index) } == 1 }
-            return RecoverySide(
-                members: side.map { members[$0] },
-                selection: (own.map { [$0] } ?? side).map { members[$0].name })
+            var result = RecoverySide(members: side.map { members[$0] })
+            result.selection = (own.map { [$0] } ?? side).map { members[$0].name }
+            let witnesses = members.indices.filter {
+                members[$0].entry == nil && members[$0].cluster == result.cluster
+            }
+            let absent = witnesses.filter { !side.contains($0) }
+            result.borrowsOSDMap = !absent.isEmpty && sides.contains { witnesses.allSatisfy($0.contains) }
+            if !result.borrowsOSDMap { result.strayOSDs = Self.osds(of: absent.map { members[$0] }, inputs) }
+            return result
         }
+    }
+
+    /// The OSDs that members stand for. A store of collected maps decides only for OSDs whose own map is unknown.
+    private static func osds(of members: [Member], _ inputs: Rescue.Inputs) -> Set<Int32> {
+        let collected = members.filter(\.osds.isEmpty).compactMap(\.source)
+        let unseen = Rescue.Inputs.osds(in: collected).subtracting(inputs.seen.map(\.osd))
+        return unseen.union(members.flatMap(\.osds).map(\.osd))
     }
 
     private static func members(of inputs: Rescue.Inputs) -> [Member] {
@@ -119,22 +136,29 @@ extension Rescue.Inputs {
         func isOwn(_ cluster: CephUUID?) -> Bool { cluster == nil || cluster == side.cluster }
         let rest = (old + maps).filter { !side.contains($0.name) }
         let foreign = rest.filter { !isOwn(StoreProfile($0).cluster) }
-        let chosen = side.osds
-        leftOut = rest.filter { source in !foreign.contains { $0 === source } }
-        otherOSDs = seen.filter { other in
-            isOwn(other.map.fsid)
-                && !chosen.contains { $0.osd == other.osd && $0.map.modified == other.map.modified }
-        }
-        seen = chosen
+        borrowsOSDMap = side.borrowsOSDMap
+        strayOSDs = side.strayOSDs
         ranking = side.entries
         old = ranking.map(\.source)
-        maps.removeAll { !side.contains($0.name) }
-        // One store of collected maps serves all OSDs of a host, and has the history of only one of them.
-        if (old + maps).allSatisfy({ $0.newestOSDMap == nil }), let newest = chosen.first {
-            let store = MemoryStore()
-            try store.apply(newest.map.standaloneEpoch)
-            maps.append(try StoreSource(name: "osd.\(newest.osd)", store))
+        maps.removeAll { source in
+            borrowsOSDMap ? foreign.contains { $0 === source } : !side.contains(source.name)
         }
+        leftOut = rest.filter { source in !(foreign + maps).contains { $0 === source } }
+        let osds = seen.filter { isOwn($0.map.fsid) }
+        seen = borrowsOSDMap ? osds : side.osds
+        otherOSDs = osds.filter { other in !seen.contains { $0.map.modified == other.map.modified } }
+        try addNewestSeenMap()
         return foreign
+    }
+
+    /// Adds the newest map of an OSD whose other maps are in no store, because they could not be collected.
+    private mutating func addNewestSeenMap() throws {
+        let stored = (oldWithOSDMap + maps).compactMap(\.newestOSDMap?.epoch).max() ?? 0
+        guard let newest = seen.max(by: { $0.map.epoch < $1.map.epoch }), newest.map.epoch > stored else {
+            return
+        }
+        let store = MemoryStore()
+        try store.apply(newest.map.standaloneEpoch)
+        maps.append(try StoreSource(name: "osd.\(newest.osd)", store))
     }
 }

@@ -5,46 +5,28 @@ import MonitorStore
 
 // Tracks which OSDs' maps were collected, and which OSDs need a dm-crypt key.
 
-extension Rescue {
+extension Rescue.Inputs {
     /// The OSDs whose own maps are among the inputs.
-    private var readOSDs: Set<Int32> {
-        Set((inputs.seen + inputs.otherOSDs).map(\.osd)).union(
-            inputs.collected.compactMap { RescuedAuth.newest(in: $0)?.state.keys.secrets.keys }
-                .joined().compactMap { $0.type == .osd ? Int32($0.id) : nil })
-    }
+    var readOSDs: Set<Int32> { Self.osds(in: collected).union((seen + otherOSDs).map(\.osd)) }
 
-    /// The newest osdmaps of the stores and OSDs on the other sides.
-    private var rivalMaps: [OSDMap] {
-        inputs.leftOut.compactMap(\.newestOSDMap) + inputs.otherOSDs.map(\.map)
+    /// The OSDs from which stores were collected. Each has left its key there.
+    static func osds(in collected: [StoreSource]) -> Set<Int32> {
+        let names = collected.compactMap { RescuedAuth.newest(in: $0)?.state.keys.secrets.keys }.joined()
+        return Set(names.compactMap { $0.type == .osd ? Int32($0.id) : nil })
     }
+}
 
-    /// Whether any source has an osdmap that does not lead to that of the chosen side.
-    var hasSplitOSDMap: Bool {
-        guard osdMaps.diverged == nil else { return true }
-        return rivalMaps.contains { rival in
-            !DivergedMaps.isOfOneHistory(rival, osdMap) { OSDMapSource.fullMap($0, osdMaps.newest) }
-        }
-    }
-
+extension Rescue {
     /// OSDs whose own maps are not among the inputs, and that may have seen pools that this store does not know. In a single
     /// history, these are the OSDs that are up. After a split, any OSD may have followed the other side for a while.
     package var unreadOSDs: [Int32] {
-        let suspects =
-            hasSplitOSDMap
-            ? ([osdMap] + rivalMaps).flatMap { $0.osdNumbers.filter($0.exists) }
-            : osdMap.osdNumbers.filter(osdMap.isUp)
-        return Set(suspects).subtracting(readOSDs).sorted()
-    }
-
-    package var poolClashes: [PoolClash] {
-        let chosen = (inputs.old + inputs.maps).compactMap(\.newestOSDMap) + inputs.seen.map(\.map)
-        return PoolClash.all(in: osdMap, among: chosen + rivalMaps)
+        Set(osdMap.osdNumbers.filter(osdMap.isUp) + keptOutOSDs).subtracting(inputs.readOSDs).sorted()
     }
 
     /// The hosts of ``unreadOSDs``, as far as old stores record them.
     package var hostsOfUnreadOSDs: [String] {
         let names = unreadOSDs.compactMap { osd in
-            inputs.old.lazy.compactMap {
+            (inputs.old + inputs.leftOut).lazy.compactMap {
                 $0.record(StoreKey(StorePrefix.osdMetadata, "\(osd)"), as: DaemonMetadata.self)?["hostname"]
             }.first
         }
@@ -54,10 +36,10 @@ extension Rescue {
     /// Whether newer OSD maps may have been lost in corrupt parts of the stores, and OSDs that may have them
     /// were not read.
     package var mayLackMaps: Bool {
-        let read = readOSDs
+        let read = inputs.readOSDs
         let existing = osdMap.osdNumbers.filter(osdMap.exists)
         guard read.isEmpty || !read.isSuperset(of: existing) else { return false }
-        return inputs.old.contains { store in
+        return inputs.oldWithOSDMap.contains { store in
             if (store.version(.lastCommitted(StorePrefix.osdMap)) ?? 0) > UInt64(osdMap.epoch) { return true }
             return store.mayHide(.lastCommitted(StorePrefix.osdMap))
                 && store.mayHide(StoreKey(StorePrefix.osdMap, "\(osdMap.epoch &+ 1)"))
@@ -67,11 +49,12 @@ extension Rescue {
     /// Whether OSDs may delete pools that nobody has removed.
     package var mayLosePools: Bool { mayLackMaps || !unreadOSDs.isEmpty }
 
-    /// Finds the PGs that need the absent OSDs. If no OSD was read at all, none counts as absent.
+    /// Finds the PGs that need OSDs that are absent or kept out. If no OSD was read at all, none counts as absent.
     func findLastHolders() -> LastHolders {
-        let read = readOSDs
+        let read = inputs.readOSDs
         guard !read.isEmpty else { return LastHolders() }
-        let absent = osdMap.osdNumbers.filter { osdMap.exists($0) && !read.contains($0) }
+        let present = read.subtracting(keptOutOSDs)
+        let absent = osdMap.osdNumbers.filter { osdMap.exists($0) && !present.contains($0) }
         return LastHolders(osdMap, absent: Set(absent), earlier: osdMaps.map)
     }
 

@@ -42,7 +42,7 @@ extension Rescue {
 
     /// The losses, most serious first.
     package var losses: [RescueLoss] {
-        lostMaps + unseenMaps + missingPGs + divergedMaps + lockedDisks + corruptConfiguration
+        lostMaps + unseenMaps + missingPGs + splitLosses + lockedDisks + corruptConfiguration
             + corruptServices
             + missingConfiguration
             + filesystems.losses + missingKeys + differingKeys + passedOver + staleParts + unusedSources
@@ -62,7 +62,7 @@ extension Rescue {
 
     /// Reports the OSDs that were not read, because they may have newer maps.
     private var unseenMaps: [RescueLoss] {
-        let unread = unreadOSDs
+        let unread = unreadOSDs.filter { !keptOutOSDs.contains($0) }
         guard !unread.isEmpty else { return [] }
         let names = unread.prefix(20).map { "osd.\($0)" }.joined(separator: ", ")
         return [
@@ -76,7 +76,7 @@ extension Rescue {
         ]
     }
 
-    /// Reports the data that is only on OSDs that were not read.
+    /// Reports the data that is only on OSDs that were not read, or that are kept out.
     private var missingPGs: [RescueLoss] {
         guard !lastHolders.missing.isEmpty else { return [] }
         let pools = lastHolders.missing.sorted { $0.key < $1.key }.map { number, count in
@@ -87,45 +87,11 @@ extension Rescue {
             RescueLoss(
                 what:
                     "objects of \(pools.joined(separator: ", ")): their newest copies are only on \(osds.joined(separator: ", "))",
-                meaning:
-                    "the objects are readable once these OSDs run; data that was only on a dead disk is lost",
+                meaning: lastHolders.holders.isDisjoint(with: keptOutOSDs)
+                    ? "the objects are readable once these OSDs run; data that was only on a dead disk is lost"
+                    : "the objects are unreadable while these OSDs are kept out. Do not wipe them, and see 'OSDs that are kept "
+                        + "out' in docs/operating/monitors-are-dead.md",
                 commands: ["ceph pg ls down", "ceph pg ls stale"])
-        ]
-    }
-
-    /// Reports histories that diverged after an earlier rescue from an old store.
-    private var divergedMaps: [RescueLoss] {
-        let clashes = poolClashes.map(\.loss)
-        guard hasSplitOSDMap else { return clashes }
-        let base = osdMaps.diverged?.base ?? osdMap
-        var meaning =
-            "the new map continues e\(base.epoch) of \(base.modified.toTheSecond) UTC, and has the pools of every OSD that was read"
-        if let restored = osdMaps.diverged?.returned, !restored.isEmpty {
-            meaning +=
-                "; restored pools: \(restored.joined(separator: ", ")). If the CRUSH rule of such a pool "
-            meaning +=
-                "was created after the split, create it again, and run 'ceph osd pool set POOL crush_rule RULE'"
-        }
-        let changes = RescueLoss(
-            what: "changes to OSDs, pools and the CRUSH map in the other history of the osdmap",
-            meaning: meaning)
-        let snapshots = RescueLoss(
-            what: "perhaps snapshots that were taken after the split",
-            meaning:
-                "each history numbers its snapshots itself, and the removal of one, even in the past, destroys any other with "
-                + "the same id. To keep such snapshots, copy the OSDs' disks before they start")
-        return clashes + resizedPools + [changes, snapshots]
-    }
-
-    private var resizedPools: [RescueLoss] {
-        guard let pools = osdMaps.diverged?.resized, !pools.isEmpty else { return [] }
-        return [
-            RescueLoss(
-                what: "the lower pg_num of \(pools.joined(separator: ", "))",
-                meaning:
-                    "the new map has the highest one. An OSD that last saw a lower one can abort at its start, with "
-                    + "'p != pg_slots.end()', until it has split its PGs. Start such an OSD again and again, and do not wipe it"
-            )
         ]
     }
 
@@ -251,7 +217,7 @@ extension Rescue {
     private var missingKeys: [RescueLoss] {
         var losses: [RescueLoss] = []
         let osds = osdMap.osdNumbers.filter { osd in
-            osdMap.exists(osd) && !osdMap.state(of: osd).contains(.destroyed)
+            osdMap.exists(osd) && !osdMap.state(of: osd).contains(.destroyed) && !keptOutOSDs.contains(osd)
                 && authKeys.state.keys.secrets[AuthEntityName(.osd, "\(osd)")] == nil
         }
         if !osds.isEmpty {

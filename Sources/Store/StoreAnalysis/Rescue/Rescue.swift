@@ -24,6 +24,10 @@ package struct Rescue {
         var leftOut: [StoreSource] = []
         /// The newest maps of the cluster's OSDs that are not on the chosen side.
         var otherOSDs: [SeenMap] = []
+        /// The OSDs that have followed another history than the chosen side.
+        var strayOSDs: Set<Int32> = []
+        /// Whether the osdmap comes from OSDs that have followed another history than ``old``.
+        var borrowsOSDMap = false
         /// The order of ``old``, as ``chooseSide(named:)`` has found it.
         var ranking: [StoreRanking.Entry] = []
         /// The time of the recovery, which tells its monmap from that of another recovery.
@@ -36,6 +40,9 @@ package struct Rescue {
 
         /// The stores of all OSDs that were read, on either side.
         var collected: [StoreSource] { maps + leftOut.filter(\.isCollected) }
+
+        /// Those of ``old`` whose osdmaps the new store continues.
+        var oldWithOSDMap: [StoreSource] { borrowsOSDMap ? [] : old }
     }
 
     let inputs: Inputs
@@ -51,6 +58,8 @@ package struct Rescue {
     private(set) var lastHolders = LastHolders()
     /// Members of the lost cluster, on any side, that will not be in the new one.
     package let formerMonitors: [String]
+    /// The OSDs that may have followed another history of the osdmap, and that the new store does not let in.
+    package let keptOutOSDs: [Int32]
     package var osdMap: OSDMap { osdMaps.map }
     package var osdEpochs: ClosedRange<UInt64> { osdMaps.first...osdMaps.last }
     package var osdMapsFrom: String { osdMaps.newest.name }
@@ -60,10 +69,7 @@ package struct Rescue {
 
     package init(_ inputs: Inputs) throws {
         self.inputs = inputs
-        let seen = inputs.seen.map(\.map) + inputs.maps.compactMap(\.newestOSDMap)
-        let others =
-            inputs.otherOSDs.map(\.map) + inputs.leftOut.filter(\.isCollected).compactMap(\.newestOSDMap)
-        guard let osdMaps = OSDMapSource(inputs.maps + inputs.old, seen: seen, others: others) else {
+        guard let osdMaps = OSDMapSource(inputs.maps + inputs.oldWithOSDMap) else {
             throw Failure(
                 description:
                     "no input has an intact OSD map: stop the OSDs and collect their maps first "
@@ -72,19 +78,21 @@ package struct Rescue {
         self.osdMaps = osdMaps
         let fsid = osdMaps.map.fsid
         let old = inputs.old
-        let osds = Set(osdMaps.map.osdNumbers.filter(osdMaps.map.exists))
+        keptOutOSDs = inputs.osdsToKeepOut(of: osdMaps).sorted()
+        let osds = Set(osdMaps.map.osdNumbers.filter(osdMaps.map.exists) + keptOutOSDs)
         // ceph-objectstore-tool also collects the OSDs' keys.
         let collected = inputs.collected.compactMap {
             RescuedAuth.newest(in: $0).map { KeyRing($0.state.keys) }
         }
         authKeys = RescuedAuth(old, collected + inputs.keyrings, osds: osds)
+        authKeys.bar(keptOutOSDs)
         services = RescuedService.kinds.compactMap {
             RescuedService($0, in: $0.service == StorePrefix.keyValues ? inputs.configKeySources : old)
         }
         let mds = services.first { $0.kind.service == StorePrefix.mdsMap }
         filesystems = RescuedFilesystems(
             mds?.newest(in: old) ?? FSMap(),
-            known: mds?.store(in: old).flatMap(OSDMapSource.newestMap) ?? OSDMap(), osdMaps)
+            known: mds?.store(in: old)?.newestOSDMap ?? OSDMap(), osdMaps)
         monMapSource = old.filter { $0.intactVersions(of: StorePrefix.monMap) != nil }
             .max {
                 ($0.versions(of: StorePrefix.monMap).first ?? 0)
@@ -155,7 +163,8 @@ package struct Rescue {
         try apply(authKeys.transaction(release: release))
         for service in services {
             guard let source = service.store(in: inputs.old) else { continue }
-            try service.write(from: source, fsMap: filesystems.map, release: release, apply: apply)
+            try service.write(
+                from: source, fsMap: filesystems.map, mgrMap: mgrMap, release: release, apply: apply)
         }
         if !services.contains(where: { $0.kind.service == StorePrefix.mgr }) {
             // Ceph's rebuild leaves first_committed out, which `check` reports as an error.
@@ -174,27 +183,34 @@ package struct Rescue {
         try apply(paxos)
     }
 
+    private func newestMap<Map: CephCodable>(of service: String) -> Map? {
+        services.first { $0.kind.service == service }?.newest(in: inputs.old)
+    }
+
+    private var mgrMap: MgrMap {
+        var map: MgrMap = newestMap(of: StorePrefix.mgr) ?? MgrMap()
+        // A manager waits for this epoch, which another history may have reached.
+        map.lastFailureOSDEpoch = min(map.lastFailureOSDEpoch, osdMap.epoch)
+        return map
+    }
+
     /// The references that are broken in the new store.
     var brokenReferences: [Finding] {
-        func newest<Map: CephCodable>(_ service: String) -> Map? {
-            services.first { $0.kind.service == service }?.newest(in: inputs.old)
-        }
-        return ServiceReferences(
-            monMap: monMap, osdMap: osdMap, fsMap: filesystems.map,
-            mgrMap: newest(StorePrefix.mgr) ?? MgrMap(),
-            gateways: newest(StorePrefix.gateways) ?? NVMeofMap(), keys: authKeys.state.keys.secrets
+        ServiceReferences(
+            monMap: monMap, osdMap: osdMap, fsMap: filesystems.map, mgrMap: mgrMap,
+            gateways: newestMap(of: StorePrefix.gateways) ?? NVMeofMap(), keys: authKeys.state.keys.secrets
         ).findings
     }
 
     /// Whether another source has newer OSD maps than a store.
     func isOld(_ source: StoreSource) -> Bool {
-        (OSDMapSource.newestMap(in: source)?.epoch ?? 0) < osdMap.epoch
+        (source.newestOSDMap?.epoch ?? 0) < osdMap.epoch
     }
 
     /// The OSDs' metadata, removed snapshots, and the PGs that are still to be created.
     private func writeOSDState(_ apply: (StoreTransaction) throws -> Void) throws {
-        let source = inputs.old.max { left, right in
-            (OSDMapSource.newestMap(in: left)?.epoch ?? 0) < (OSDMapSource.newestMap(in: right)?.epoch ?? 0)
+        let source = inputs.oldWithOSDMap.max {
+            ($0.newestOSDMap?.epoch ?? 0) < ($1.newestOSDMap?.epoch ?? 0)
         }
         for prefix in [StorePrefix.osdMetadata, StorePrefix.snapshots] {
             guard let source else { break }

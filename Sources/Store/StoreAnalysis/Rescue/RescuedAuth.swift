@@ -90,6 +90,15 @@ package struct RescuedAuth {
         added.append(name)
     }
 
+    /// Takes all capabilities from OSDs, so that they get no osdmap. Their keys stay, or Rook would create new ones.
+    mutating func bar(_ osds: [Int32]) {
+        for osd in osds { state.keys.secrets[AuthEntityName(.osd, "\(osd)")]?.caps = [:] }
+    }
+
+    func isBarred(_ osd: Int32) -> Bool {
+        state.keys.secrets[AuthEntityName(.osd, "\(osd)")]?.caps.isEmpty == true
+    }
+
     private static let administrator = AuthEntityName(.client, "admin")
 
     private static func isDaemon(_ name: AuthEntityName) -> Bool {

@@ -13,7 +13,12 @@ struct RescuedFilesystems {
     init(_ old: FSMap, known: OSDMap, _ osdMaps: OSDMapSource) {
         (map, self.osdMaps) = (old, osdMaps)
         for filesystem in old.filesystems.values where filesystem.mdsMap.enabled {
-            dropDeletedPools(of: filesystem)
+            dropDeletedPools(of: filesystem, known: known)
+        }
+        // An MDS would wait for a higher epoch, which another history may have reached.
+        let epoch = osdMap.epoch
+        for (id, filesystem) in map.filesystems where filesystem.mdsMap.lastFailureOSDEpoch > epoch {
+            map.filesystems[id]?.mdsMap.lastFailureOSDEpoch = epoch
         }
         // Pools keep their tags after `fs rm` and `fs rm_data_pool`, so only new tags show a change.
         let names = osdMap.pools.flatMap { id, pool in
@@ -26,8 +31,12 @@ struct RescuedFilesystems {
     private func name(_ pool: Int64) -> String { osdMap.poolNames[pool] ?? "\(pool)" }
     private func list(_ pools: [Int64]) -> String { pools.map(name).joined(separator: ", ") }
 
-    private mutating func dropDeletedPools(of filesystem: Filesystem) {
-        let (old, pools) = (filesystem.mdsMap, osdMap.pools)
+    private mutating func dropDeletedPools(of filesystem: Filesystem, known: OSDMap) {
+        let old = filesystem.mdsMap
+        // Another history may have given a pool's id to another pool.
+        let pools = osdMap.pools.filter { id, pool in
+            known.pools[id].map { $0.createTime == pool.createTime } ?? true
+        }
         guard ([old.metadataPool] + old.dataPools.prefix(1)).allSatisfy({ pools.contains($0) }) else {
             for gid in old.info.keys { map.roles[gid] = nil }
             map.eraseFilesystem(filesystem.fscid)
@@ -35,14 +44,14 @@ struct RescuedFilesystems {
             return losses.append(
                 RescueLoss(
                     what: "file system '\(old.fsName)'",
-                    meaning: "it is left out, because its pools have been deleted since"))
+                    meaning: "it is left out, because the newest osdmap lacks its pools"))
         }
         for pool in old.dataPools where !pools.contains(pool) {
             map.filesystems[filesystem.fscid]?.mdsMap.dataPools.removeAll { $0 == pool }
             losses.append(
                 RescueLoss(
                     what: "data pool \(pool) of file system '\(old.fsName)'",
-                    meaning: "it is left out, because it has been deleted since"))
+                    meaning: "it is left out, because the newest osdmap lacks it"))
         }
     }
 

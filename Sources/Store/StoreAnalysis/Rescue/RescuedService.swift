@@ -85,9 +85,10 @@ package struct RescuedService: Sendable {
     }
 
     /// Copies all intact values.
-    /// - Parameter fsMap: replaces the store's FSMap.
+    /// `fsMap` and `mgrMap` replace the store's own maps.
     func write(
-        from source: StoreSource, fsMap: FSMap, release: CephRelease, apply: (StoreTransaction) throws -> Void
+        from source: StoreSource, fsMap: FSMap, mgrMap: MgrMap, release: CephRelease,
+        apply: (StoreTransaction) throws -> Void
     ) throws {
         for prefix in kind.others { try Self.copy(prefix, from: source, apply: apply) { _ in true } }
         switch kind.service {
@@ -97,7 +98,7 @@ package struct RescuedService: Sendable {
                 $0 == "mutes" || Self.counters.contains($0)
             }
         case StorePrefix.mgr, StorePrefix.mdsMap:
-            try apply(raised(source, fsMap, release))
+            try apply(raised(fsMap, mgrMap, release))
         case StorePrefix.log:
             guard let range = Self.logRange(in: source), let latest = Self.latestSummary(range, source) else {
                 return
@@ -124,15 +125,14 @@ package struct RescuedService: Sendable {
     }
 
     /// Copies only the newest map, with a far higher version. Daemons may have seen later maps, and would ignore lower ones.
-    private func raised(_ source: StoreSource, _ fsMap: FSMap, _ release: CephRelease) -> StoreTransaction {
+    private func raised(_ fsMap: FSMap, _ mgrMap: MgrMap, _ release: CephRelease) -> StoreTransaction {
         let next = version &+ 100_000
         var transaction = StoreTransaction()
-        if kind.service == StorePrefix.mgr,
-            var map = source.record(StoreKey(StorePrefix.mgr, "\(version)"), as: MgrMap.self)
-        {
+        if kind.service == StorePrefix.mgr {
+            var map = mgrMap
             map.epoch = UInt32(clamping: next)
             transaction.put(StorePrefix.mgr, next, map.encoded(level: release))
-        } else if kind.service == StorePrefix.mdsMap {
+        } else {
             var map = fsMap
             map.epoch = UInt32(clamping: next)
             for (id, var filesystem) in map.filesystems {

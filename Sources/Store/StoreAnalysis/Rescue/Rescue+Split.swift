@@ -1,0 +1,89 @@
+import CephPlacement
+
+// Two histories of the osdmap cannot be merged: they use the same epochs, pool ids, snapshot ids and object versions for
+// different things. The new store therefore has one history, and keeps out the OSDs that may have followed another.
+
+extension Rescue.Inputs {
+    /// The newest osdmaps of the stores and OSDs whose history the new store does not continue.
+    var rivalMaps: [OSDMap] {
+        (leftOut + (borrowsOSDMap ? old : [])).compactMap(\.newestOSDMap) + otherOSDs.map(\.map)
+    }
+
+    /// Whether any source has an osdmap that does not lead to the newest one of `maps`.
+    func isSplit(from maps: OSDMapSource) -> Bool {
+        !strayOSDs.isEmpty
+            || rivalMaps.contains { !maps.map.continues($0) { maps.map(UInt32(clamping: $0)) } }
+    }
+
+    /// The OSDs that must not join the cluster of `maps`. After a split, an unread OSD may have followed either side.
+    func osdsToKeepOut(of maps: OSDMapSource) -> Set<Int32> {
+        guard isSplit(from: maps) else { return [] }
+        let known = ([maps.map] + rivalMaps).flatMap { map in
+            map.osdNumbers.filter { map.exists($0) && !map.state(of: $0).contains(.destroyed) }
+        }
+        return Set(known).subtracting(readOSDs).union(strayOSDs)
+    }
+}
+
+extension Rescue {
+    /// Reports what the other histories of the osdmap have, and the OSDs that are kept out.
+    var splitLosses: [RescueLoss] { otherHistory + strayOSDs + unverifiedOSDs }
+
+    private var otherHistory: [RescueLoss] {
+        guard inputs.isSplit(from: osdMaps) else { return [] }
+        let pools = inputs.rivalMaps.flatMap { rival in
+            rival.pools.filter { osdMap.pools[$0.key]?.createTime != $0.value.createTime }.keys
+                .map { "pool \(rival.poolNames[$0] ?? "\($0)")" }
+        }
+        let origin =
+            inputs.borrowsOSDMap
+            ? "no OSD that was read has followed the chosen side, so the new store has the OSDs' osdmap"
+            : "the new store has only the osdmap of the chosen side"
+        let lost = pools.isEmpty ? "" : ". That map lacks \(StoreInventory.shortList(Set(pools).sorted()))"
+        return [
+            RescueLoss(
+                what: "everything that was written or changed in the other history of the osdmap",
+                meaning: origin + lost)
+        ]
+    }
+
+    private var strayOSDs: [RescueLoss] {
+        let osds = inputs.strayOSDs.sorted()
+        guard !osds.isEmpty else { return [] }
+        return [
+            RescueLoss(
+                what: "\(Self.names(of: osds)), on the other side",
+                meaning:
+                    "\(Self.keepOutNotice) Keep the disks until 'ceph pg stat' shows no down, incomplete, stale or unknown PG, "
+                    + "and you have copied what you need from the other side. Then replace these OSDs with new ones",
+                commands: markDownCommand(for: osds))
+        ]
+    }
+
+    /// The OSDs that this recovery or an earlier one has kept out without knowing their history.
+    private var unverifiedOSDs: [RescueLoss] {
+        let barred = osdMap.osdNumbers.filter { osdMap.exists($0) && authKeys.isBarred($0) }
+        let osds = Set(barred + keptOutOSDs).subtracting(inputs.strayOSDs).sorted()
+        guard !osds.isEmpty else { return [] }
+        return [
+            RescueLoss(
+                what: "\(Self.names(of: osds)), perhaps on the other side of a split",
+                meaning:
+                    "\(Self.keepOutNotice) To let in an OSD that has not followed the other side, see 'OSDs that are kept out' "
+                    + "in docs/operating/monitors-are-dead.md",
+                commands: markDownCommand(for: osds))
+        ]
+    }
+
+    private static let keepOutNotice =
+        "these OSDs are kept out, because an OSD of another history would delete pools and mix up objects. Their keys have no "
+        + "capabilities in the new store, so they cannot start."
+
+    /// Without this command, PGs can wait 15 minutes for an OSD that the map shows as up.
+    private func markDownCommand(for osds: [Int32]) -> [String] {
+        let up = osds.filter(osdMap.isUp).map { "\($0)" }
+        return up.isEmpty ? [] : ["ceph osd down \(up.joined(separator: " "))"]
+    }
+
+    private static func names(of osds: [Int32]) -> String { osds.map { "osd.\($0)" }.joined(separator: ", ") }
+}

@@ -1,0 +1,106 @@
+import CephCluster
+import CephCommon
+import CephEncoding
+import CephPlacement
+import MonitorStore
+import TestSupport
+import Testing
+
+@testable import StoreAnalysis
+
+/// A split in which store a has made the last epoch, and another history has made a rival epoch with a new pool.
+@Suite struct SplitOSDMapTests {
+    private let store: StoreSource
+    private let newest: OSDMap
+    private let beforeSplit: OSDMap
+    private var rival: OSDMap
+
+    init() throws {
+        store = try StoreSource(name: "a", SnapshotStore(path: "\(Fixtures.directory)/stores/small/store.db"))
+        newest = try #require(store.newestOSDMap)
+        beforeSplit = try #require(OSDMapSource.fullMap(UInt64(newest.epoch) - 1, store))
+        rival = beforeSplit
+        rival.epoch = newest.epoch
+        rival.modified = UTime(seconds: newest.modified.seconds + 60)
+        rival.crc = nil
+        rival.poolMax += 1
+        rival.pools[Int64(rival.poolMax)] = rival.pools.values.first
+        rival.poolNames[Int64(rival.poolMax)] = "theirs"
+    }
+
+    /// - Parameter osds: the newest maps of osd.0, osd.1 and so on.
+    private func rescue(osds: [OSDMap], from stores: [StoreSource]? = nil) throws -> Rescue {
+        var inputs = Rescue.Inputs()
+        inputs.old = stores ?? [store]
+        inputs.seen = osds.enumerated().map { SeenMap(osd: Int32($0), map: $1) }
+        inputs.members = [("a", "10.0.0.1")]
+        try inputs.chooseSide(named: ["a"])
+        return try Rescue(inputs)
+    }
+
+    private func written(_ rescue: Rescue) throws -> StoreSource {
+        let new = MemoryStore()
+        try rescue.write { try new.apply($0) }
+        return try StoreSource(name: "new", new)
+    }
+
+    private func barredOSDs(in store: StoreSource) throws -> [String] {
+        let keys = try #require(RescuedAuth.newest(in: store)).state.keys.secrets
+        return keys.filter { $0.key.type == .osd && $0.value.caps.isEmpty }.keys.map(\.id)
+    }
+
+    @Test func `the new store has every epoch of the chosen side, unchanged`() throws {
+        let new = try written(rescue(osds: [newest, rival, beforeSplit]))
+        #expect(new.versions(of: StorePrefix.osdMap) == store.versions(of: StorePrefix.osdMap))
+        let last = StoreKey.full(StorePrefix.osdMap, UInt64(newest.epoch))
+        #expect(new.value(of: last) == store.value(of: last))
+    }
+
+    @Test func `an OSD of the other side loses its capabilities, and the plan names it and its pool`() throws
+    {
+        let rescue = try rescue(osds: [newest, rival, beforeSplit])
+        #expect(try barredOSDs(in: written(rescue)) == ["1"])
+        #expect(rescue.losses.contains { $0.what == "osd.1, on the other side" })
+        #expect(rescue.losses.contains { $0.meaning.hasSuffix("That map lacks pool theirs") })
+    }
+
+    @Test func `after a split, an unread OSD is kept out too`() throws {
+        let rescue = try rescue(osds: [newest, rival])
+        #expect(rescue.unreadOSDs == [2])
+        #expect(try barredOSDs(in: written(rescue)) == ["1", "2"])
+    }
+
+    @Test func `without a split, an unread OSD is let in`() throws {
+        #expect(try barredOSDs(in: written(rescue(osds: [newest, beforeSplit]))) == [])
+    }
+
+    @Test func `a second recovery lets no OSD in, and says so`() throws {
+        let first = try rescue(osds: [newest, rival])
+        let new = MemoryStore()
+        try first.write { try new.apply($0) }
+        let second = try rescue(osds: [newest], from: [StoreSource(name: "a", new)])
+        #expect(try barredOSDs(in: written(second)) == ["1", "2"])
+        #expect(second.losses.contains { $0.what.hasPrefix("osd.1, osd.2, perhaps") })
+    }
+
+    @Test func `a store that no OSD has followed gets the OSDs' map, and keeps its keys`() throws {
+        let rescue = try rescue(osds: [rival, rival, beforeSplit])
+        #expect(rescue.osdMap.modified == rival.modified)
+        #expect(rescue.authKeys.source === store)
+        #expect(rescue.keptOutOSDs == [])
+    }
+
+    @Test mutating func `a file system does not get another history's pool with the same id`() throws {
+        var filesystem = Filesystem()
+        filesystem.mdsMap.enabled = true
+        filesystem.mdsMap.metadataPool = try #require(newest.pools.keys.first)
+        filesystem.mdsMap.lastFailureOSDEpoch = newest.epoch + 50
+        var fsMap = FSMap()
+        fsMap.filesystems[1] = filesystem
+        let kept = try RescuedFilesystems(fsMap, known: newest, rescue(osds: [rival]).osdMaps).map
+        #expect(kept.filesystems[1]?.mdsMap.lastFailureOSDEpoch == rival.epoch)
+        rival.pools[filesystem.mdsMap.metadataPool]?.createTime = rival.modified
+        let dropped = try RescuedFilesystems(fsMap, known: newest, rescue(osds: [rival]).osdMaps).map
+        #expect(dropped.filesystems.isEmpty)
+    }
+}
