@@ -33,6 +33,8 @@ import Testing
         var inputs = Rescue.Inputs()
         inputs.old = stores ?? [store]
         inputs.seen = osds.enumerated().map { SeenMap(osd: Int32($0), map: $1) }
+        let keys = (0..<3).map { "[osd.\($0)]\nkey = AQAAAAAAAAAAABAAAAAAAAAAAAAAAAAAAAAAAA==\n" }
+        inputs.keyrings = [try KeyRing(bytes: .init(string: keys.joined()))]
         inputs.members = [("a", "10.0.0.1")]
         try inputs.chooseSide(named: ["a"])
         return try Rescue(inputs)
@@ -92,6 +94,7 @@ import Testing
 
     @Test mutating func `a file system does not get another history's pool with the same id`() throws {
         var filesystem = Filesystem()
+        filesystem.fscid = 1
         filesystem.mdsMap.enabled = true
         filesystem.mdsMap.metadataPool = try #require(newest.pools.keys.first)
         filesystem.mdsMap.lastFailureOSDEpoch = newest.epoch + 50

@@ -26,10 +26,23 @@ import Testing
         first = history.last
     }
 
-    private func rescue(_ stores: [StoreSource], _ seen: [SeenMap]) throws -> Rescue {
+    private func rescue(_ stores: [StoreSource], _ seen: [SeenMap], side: [String] = []) throws -> Rescue {
         var inputs = Rescue.Inputs()
-        (inputs.old, inputs.seen, inputs.members) = (stores, seen, [("a", "127.0.0.1")])
+        inputs.old = stores
+        inputs.seen = seen
+        inputs.members = [("a", "127.0.0.1")]
+        try inputs.chooseSide(named: side)
         return try Rescue(inputs)
+    }
+
+    private func rescueOfEachSide(_ stores: [StoreSource], _ seen: [SeenMap]) throws -> [Rescue] {
+        do {
+            return [try rescue(stores, seen)]
+        } catch let unchosen as UnchosenSides {
+            return try unchosen.sides.filter { $0.newestMap != nil }.map {
+                try rescue(stores, seen, side: $0.selection)
+            }
+        }
     }
 
     @Test func `An old store gets the pools that an OSD has seen`() throws {
@@ -40,7 +53,7 @@ import Testing
         let made = history.last.poolMax
         let rescue = try rescue([backup], [SeenMap(osd: 1, map: history.last)])
         #expect(rescue.osdMap.pools.contains(Int64(made)))
-        #expect(rescue.osdMap.epoch > history.last.epoch)
+        #expect(rescue.osdMap.epoch == history.last.epoch)
         #expect(!rescue.unreadOSDs.contains(1) && rescue.unreadOSDs.contains(0))
         // The result must be a normal, valid store.
         let written = MemoryStore()
@@ -172,13 +185,15 @@ import Testing
         let seen = read.map { SeenMap(osd: $0.number, map: $0.seen) }
         // A rescue needs at least one store with an OSD map.
         guard stores.contains(where: { $0.newestOSDMap != nil }) else { return false }
-        let rescue = try rescue(stores, seen)
-        for osd in osds {
-            let losses = osd.losses(with: rescue.osdMap)
-            let isRead = read.contains { $0.number == osd.number }
-            let isNamed = rescue.unreadOSDs.contains(osd.number) || (rescue.mayLackMaps && !isRead)
-            #expect(losses.isEmpty || isNamed, "seed \(seed): \(losses)")
-            #expect(rescue.osdMap.poolMax >= osd.seen.poolMax || isNamed, "seed \(seed)")
+        for rescue in try rescueOfEachSide(stores, seen) {
+            for osd in osds where !rescue.keptOutOSDs.contains(osd.number) {
+                let losses = osd.losses(with: rescue.osdMap)
+                let isRead = read.contains { $0.number == osd.number }
+                let isNamed = rescue.unreadOSDs.contains(osd.number) || (rescue.mayLackMaps && !isRead)
+                #expect(losses.isEmpty || isNamed, "seed \(seed): \(losses)")
+                #expect(rescue.osdMap.poolMax >= osd.seen.poolMax || isNamed, "seed \(seed)")
+            }
+            #expect(read.isEmpty || read.contains { !rescue.keptOutOSDs.contains($0.number) }, "seed \(seed)")
         }
         return true
     }

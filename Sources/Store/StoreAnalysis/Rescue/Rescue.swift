@@ -85,7 +85,6 @@ package struct Rescue {
             RescuedAuth.newest(in: $0).map { KeyRing($0.state.keys) }
         }
         authKeys = RescuedAuth(old, collected + inputs.keyrings, osds: osds)
-        authKeys.bar(keptOutOSDs)
         services = RescuedService.kinds.compactMap {
             RescuedService($0, in: $0.service == StorePrefix.keyValues ? inputs.configKeySources : old)
         }
@@ -160,7 +159,7 @@ package struct Rescue {
     /// Writes everything into an empty store.
     package func write(apply: (StoreTransaction) throws -> Void) throws {
         try osdMaps.write(apply: apply)
-        try apply(authKeys.transaction(release: release))
+        try apply(authKeys.transaction(release: release, barring: keptOutOSDs))
         for service in services {
             guard let source = service.store(in: inputs.old) else { continue }
             try service.write(

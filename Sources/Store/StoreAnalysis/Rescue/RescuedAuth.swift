@@ -90,11 +90,7 @@ package struct RescuedAuth {
         added.append(name)
     }
 
-    /// Takes all capabilities from OSDs, so that they get no osdmap. Their keys stay, or Rook would create new ones.
-    mutating func bar(_ osds: [Int32]) {
-        for osd in osds { state.keys.secrets[AuthEntityName(.osd, "\(osd)")]?.caps = [:] }
-    }
-
+    /// Whether an earlier recovery has kept an OSD out.
     func isBarred(_ osd: Int32) -> Bool {
         state.keys.secrets[AuthEntityName(.osd, "\(osd)")]?.caps.isEmpty == true
     }
@@ -164,9 +160,11 @@ package struct RescuedAuth {
     }
 
     /// Returns a transaction that stores the database as one new full version.
-    func transaction(release: CephRelease) -> StoreTransaction {
+    /// - Parameter osds: these lose all capabilities, so that they get no osdmap. Their keys stay, or Rook would create new ones.
+    func transaction(release: CephRelease, barring osds: [Int32]) -> StoreTransaction {
         let next = version &+ 1
         var full = state
+        for osd in osds { full.keys.secrets[AuthEntityName(.osd, "\(osd)")]?.caps = [:] }
         full.keys.version = next
         var transaction = StoreTransaction()
         transaction.put(
