@@ -28,7 +28,7 @@ extension MonitorDaemon {
         }
         if let cause = daemonStore.badTable {
             log.note(
-                "the store \(cause.verdict): \(cause). The monitor runs on it; 'ceph health detail' has the next step",
+                "the store \(cause.verdict): \(cause). The monitor runs on it unless it needs a corrupt value; 'ceph health detail' has the next step",
                 level: -1)
             monitor.member.storeFault.note(cause)
         }

@@ -178,7 +178,7 @@ package struct MonitorDiagnosis: Sendable {
         parts += part("the release", "") { $0.report.release == nil }
         parts += part("the program", "") { $0.report.program == nil }
         parts += part("the store size", "") { $0.storeBytes == nil }
-        parts += part("the disk's speed", "") { $0.report.syncTime(since: $0.earlier) == nil }
+        parts += part("the disk speed", "") { $0.report.syncTime(since: $0.earlier) == nil }
         return parts + ["the stores of running monitors, and connections to this host"]
     }
 }

@@ -44,7 +44,9 @@ struct Remedies: Sendable {
         }
         if cluster.hasLiveQuorum {
             let advice = "replace the store with an empty one, which the monitor fills from the quorum"
-            guard isFull(monitor) else { return advice }
+            guard isFull(monitor) else {
+                return "\(advice). swift-ceph-mon usually does that itself when it starts"
+            }
             return "\(advice). The disk is full, so move the old store to another file system"
         }
         let others =

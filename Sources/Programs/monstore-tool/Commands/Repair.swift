@@ -212,7 +212,8 @@ struct Repair: ParsableCommand, StoreWritingCommand {
                     + "backups and keyrings have")
         }
         let command = "monstore-tool \(Escape.shellWord(path)) repair --use \(Escape.shellWord(target))"
-        try output.line("to use the copy, keep the monitor stopped and run: \(command)")
+        let purpose = report.isClean ? "to use the copy" : "to use the copy in spite of its errors"
+        try output.line("\(purpose), keep the monitor stopped and run: \(command)")
     }
 }
 
