@@ -379,7 +379,8 @@ let package = Package(
         .testTarget(
             name: "MonstoreToolTests",
             dependencies: [
-                "CephCluster", "CephEncoding", "DamagedStores", "DatabaseReader", "MonitorStore",
+                "CephCluster", "CephEncoding", "CephPlacement", "DamagedStores", "DatabaseReader",
+                "MonitorStore",
                 "SeededRandom",
                 "StoreAnalysis", "SystemSupport", "TestSupport", "monstore-tool", nio,
             ], path: "Tests/Integration/MonstoreToolTests"),

@@ -65,14 +65,34 @@ import Testing
             chosen.text.contains("leaving out local OSDs of 9e46f91c"), "\(chosen.text)\(chosen.errorText)")
     }
 
-    @Test func `OSDs of two histories on one host keep their own epochs`() throws {
-        let osds = [try makeOSD(0, epoch: 18), try makeOSD(1, epoch: 20)]
-        let file = URL(filePath: "\(osds[0])/newest")
+    /// An OSD whose newest map, of epoch 18, belongs to another history.
+    private func makeRivalOSD(_ number: Int, in place: String = "osd") throws -> String {
+        let osd = try makeOSD(number, epoch: 18, in: place)
+        let file = URL(filePath: "\(osd)/newest")
         var rival = try OSDMap.decode(from: .init(bytes: Data(contentsOf: file)))
         rival.modified = UTime(seconds: rival.modified.seconds + 60)
         try Data(rival.encodedWithCRC(features: rival.encodingFeatures).bytes.readableBytesView).write(
             to: file)
-        try Tool.run("\(osds[0])/maps", "set", "osdmap", "full_18", "in", file.path, "--no-undo")
+        try Tool.run("\(osd)/maps", "set", "osdmap", "full_18", "in", file.path, "--no-undo")
+        return osd
+    }
+
+    @Test func `An OSD's newest map shows a split, even if its other maps cannot be gathered`() throws {
+        let osd = try makeRivalOSD(1, in: "host/var/lib/ceph/osd")
+        try staged.install(
+            "ceph-objectstore-tool",
+            "#!/bin/bash\n[[ $* == *get-osdmap* ]] && cp '\(osd)/newest' \"${@: -1}\"\n")
+        let bundle = "\(directory.path)/host.tar"
+        let gathered = try run("gather", "--root", "\(directory.path)/host", bundle)
+        #expect(gathered.status == 0, "\(gathered.errorText)")
+        let plan = try run(
+            "recover", "--root", "\(directory.path)/nowhere", "--into", "\(directory.path)/ceph-a",
+            "--dry-run", old, bundle)
+        #expect(plan.status == 1 && plan.text.contains("osd.1: osdmap e18"), "\(plan.text)\(plan.errorText)")
+    }
+
+    @Test func `OSDs of two histories on one host keep their own epochs`() throws {
+        let osds = [try makeRivalOSD(0), try makeOSD(1, epoch: 20)]
         let words = [
             "\(directory.path)/ceph-a", "rescue", "--dry-run", "--members", "a=127.0.0.1", "--osd-maps",
         ]

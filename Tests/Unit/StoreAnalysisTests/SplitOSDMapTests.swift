@@ -33,8 +33,7 @@ import Testing
         var inputs = Rescue.Inputs()
         inputs.old = stores ?? [store]
         inputs.seen = osds.enumerated().map { SeenMap(osd: Int32($0), map: $1) }
-        let keys = (0..<3).map { "[osd.\($0)]\nkey = AQAAAAAAAAAAABAAAAAAAAAAAAAAAAAAAAAAAA==\n" }
-        inputs.keyrings = [try KeyRing(bytes: .init(string: keys.joined()))]
+        inputs.keyrings = [try Self.keyring(of: [0, 1, 2])]
         inputs.members = [("a", "10.0.0.1")]
         try inputs.chooseSide(named: ["a"])
         return try Rescue(inputs)
@@ -83,6 +82,44 @@ import Testing
         let second = try rescue(osds: [newest], from: [StoreSource(name: "a", new)])
         #expect(try barredOSDs(in: written(second)) == ["1", "2"])
         #expect(second.losses.contains { $0.what.hasPrefix("osd.1, osd.2, perhaps") })
+    }
+
+    @Test mutating func `an OSD whose number the other side uses too is not blamed, and not taken for read`()
+        throws
+    {
+        rival.osdUUIDs[1] = rival.osdUUIDs[0]
+        let rescue = try rescue(osds: [newest, rival, newest])
+        #expect(rescue.unreadOSDs == [1])
+        let loss = try #require(rescue.losses.first { $0.what.hasPrefix("osd.1, ") })
+        #expect(loss.what.contains("perhaps") && loss.meaning.contains("\(newest.osdUUIDs[1])"))
+    }
+
+    @Test(arguments: [([0], [1, 2]), ([0, 1], [0, 1, 2])] as [([Int32], [Int32])])
+    func `maps that were collected by hand prove the history of a single OSD only`(
+        collected: [Int32], keptOut: [Int32]
+    ) throws {
+        let maps = try Self.collected(newest, from: collected)
+        var inputs = Rescue.Inputs()
+        inputs.maps = [maps]
+        inputs.seen = [SeenMap(onlyOSDOf: maps)].compactMap(\.self)
+        inputs.leftOut = [try Self.collected(rival, from: [])]
+        inputs.members = [("a", "10.0.0.1")]
+        #expect(try Rescue(inputs).keptOutOSDs == keptOut)
+        #expect(try Rescue(inputs).unreadOSDs == keptOut)
+    }
+
+    private static func keyring(of osds: [Int32]) throws -> KeyRing {
+        let keys = osds.map { "[osd.\($0)]\nkey = AQAAAAAAAAAAABAAAAAAAAAAAAAAAAAAAAAAAA==\n" }
+        return try KeyRing(bytes: .init(string: keys.joined()))
+    }
+
+    /// The store that `ceph-objectstore-tool` collects from OSDs.
+    private static func collected(_ map: OSDMap, from osds: [Int32]) throws -> StoreSource {
+        let store = MemoryStore()
+        try store.apply(map.standaloneEpoch)
+        let keys = try RescuedAuth([], [keyring(of: osds)], osds: Set(osds))
+        try store.apply(keys.transaction(release: .pacific, barring: []))
+        return try StoreSource(name: "maps", store)
     }
 
     @Test func `a store that no OSD has followed gets the OSDs' map, and keeps its keys`() throws {

@@ -28,15 +28,27 @@ struct CollectedMaps {
             let first = "\(directory)/\(map?.fsid.description ?? osd.cluster ?? "maps")"
             let own = stores[first] == nil ? first : "\(first).\(stores.count + 1)"
             let store = stores.keys.sorted().first { $0.hasPrefix(first) && Self.store($0, has: map) } ?? own
-            try FileSystem.makeDirectories(store)
-            if FileSystem.exists(file) {
-                try FileSystem.rename(file, to: "\(store)/osd.\(osd.number)\(Self.suffix)")
-            }
-            do {
-                try osd.addMaps(to: store)
-                stores[store, default: []].append(osd)
-            } catch { note(error, of: osd) }
+            guard try add(osd, newest: map, to: store) else { continue }
+            stores[store, default: []].append(osd)
+            if map != nil { try FileSystem.rename(file, to: "\(store)/osd.\(osd.number)\(Self.suffix)") }
         }
+    }
+
+    /// - Returns: whether anything is known about the OSD's maps.
+    private mutating func add(_ osd: OSDDirectory, newest map: OSDMap?, to store: String) throws -> Bool {
+        try FileSystem.makeDirectories(store)
+        do {
+            try osd.addMaps(to: store)
+            return true
+        } catch { note(error, of: osd) }
+        guard stores[store] == nil else { return map != nil }
+        try FileSystem.removeTree(store)
+        guard let map else { return false }
+        // The newest map alone still has the OSD's pools, and may be the only sign of a split.
+        var options = StoreOptions()
+        options.createIfMissing = true
+        try MonitorDirectory.create(path: store).open(options: options).apply(map.standaloneEpoch)
+        return true
     }
 
     /// Whether a store of collected maps is on the history of an OSD's newest map.

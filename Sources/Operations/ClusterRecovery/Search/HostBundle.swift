@@ -72,7 +72,7 @@ package struct HostBundle {
         // Read errors are ignored, so that a failing disk still yields its readable files.
         var words = ["tar", "--create", "--dereference", "--ignore-failed-read", "--file", "-"]
         if let maps { words += ["--directory", maps, HostSearch.collectedMaps] }
-        if !paths.isEmpty { words += ["--directory", top] + paths }
+        if !paths.isEmpty { words += ["--directory", FileSystem.resolved(top) ?? top] + paths }
         return words
     }
 

@@ -92,7 +92,8 @@ package struct RecoverySources {
 
     private mutating func add(_ maps: StoreSource, _ path: String) throws {
         inputs.maps.append(maps)
-        inputs.seen += try CollectedMaps.seen(in: path)
+        let seen = try CollectedMaps.seen(in: path)
+        inputs.seen += seen.isEmpty ? [SeenMap(onlyOSDOf: maps)].compactMap(\.self) : seen
     }
 
     // MARK: Keyrings

@@ -29,7 +29,8 @@ extension RescuePlan {
                     + "\(unread.count == 1 ? "This OSD" : "These OSDs") may have other maps than \(newest). "
                     + (rescue.keptOutOSDs.isEmpty
                         ? "Any pool that this map lacks will be DELETED"
-                        : "The history has split, so every unread OSD will be KEPT OUT of the cluster"))
+                        : "The history has split, so every unread OSD will be KEPT OUT of the cluster. If you collect maps by hand, use a directory for each OSD")
+            )
         }
         if rescue.mayLackMaps {
             try output.line(

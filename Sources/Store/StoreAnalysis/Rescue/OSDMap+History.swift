@@ -9,9 +9,30 @@ package struct SeenMap: Sendable {
     package let map: OSDMap
 
     package init(osd: Int32, map: OSDMap) { (self.osd, self.map) = (osd, map) }
+
+    /// The map of the only OSD from which a store was collected. Nil for several OSDs: Ceph's tool takes each epoch from
+    /// just one of them, so such a store does not show which history the others have followed.
+    package init?(onlyOSDOf collected: StoreSource) {
+        let osds = collected.collectedOSDs
+        guard osds.count == 1, let map = collected.newestOSDMap else { return nil }
+        self.init(osd: osds[0], map: map)
+    }
+}
+
+extension StoreSource {
+    /// The OSDs from which this store was collected. Each has left its key here.
+    var collectedOSDs: [Int32] {
+        let names = RescuedAuth.newest(in: self)?.state.keys.secrets.keys ?? []
+        return names.compactMap { $0.type == .osd ? Int32($0.id) : nil }
+    }
 }
 
 extension OSDMap {
+    /// Whether this map and `other` give one number to different OSDs.
+    func hasAnother(_ osd: Int32, than other: OSDMap) -> Bool {
+        exists(osd) && other.exists(osd) && osdUUIDs[Int(osd)] != other.osdUUIDs[Int(osd)]
+    }
+
     /// Whether `seen` is this map or one of its predecessors.
     /// - Parameter stored: returns the predecessor with a given epoch.
     func continues(_ seen: OSDMap, stored: (UInt64) -> OSDMap?) -> Bool {

@@ -110,7 +110,7 @@ struct OSDMapSource {
 
 extension OSDMap {
     /// An epoch that does not depend on earlier ones. OSDs with older maps skip to it.
-    var standaloneEpoch: StoreTransaction {
+    package var standaloneEpoch: StoreTransaction {
         let features = encodingFeatures
         let (full, crc) = encodedWithCRC(features: features)
         var change = OSDMap.Incremental(epoch: epoch, fsid: fsid)

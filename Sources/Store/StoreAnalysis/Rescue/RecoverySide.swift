@@ -28,11 +28,12 @@ package struct RecoverySide {
     private var members: [Member]
     /// The names of sources that are together only on this side.
     package private(set) var selection: [String] = []
-    /// Whether the cluster's OSDs have all followed one other history. Their osdmap then replaces that of this side.
-    package private(set) var borrowsOSDMap = false
+    /// The sources of the side that has all OSDs of the cluster, if that is another side. Its osdmap replaces this side's.
+    fileprivate private(set) var lender: [String] = []
     /// The OSDs that have followed another history, and that a recovery from this side keeps out.
     package private(set) var strayOSDs: Set<Int32> = []
 
+    package var borrowsOSDMap: Bool { !lender.isEmpty }
     package var cluster: CephUUID? { members.lazy.compactMap(\.cluster).first }
     /// The monitor stores and backups, the newest first.
     package var entries: [StoreRanking.Entry] { StoreRanking.sorted(members.compactMap(\.entry)) }
@@ -67,21 +68,17 @@ package struct RecoverySide {
             let own = side.first { index in sides.count { $0.contains(index) } == 1 }
             var result = RecoverySide(members: side.map { members[$0] })
             result.selection = (own.map { [$0] } ?? side).map { members[$0].name }
-            let witnesses = members.indices.filter {
-                members[$0].entry == nil && members[$0].cluster == result.cluster
+            let osds = members.indices.filter {
+                !members[$0].osds.isEmpty && members[$0].cluster == result.cluster
             }
-            let absent = witnesses.filter { !side.contains($0) }
-            result.borrowsOSDMap = !absent.isEmpty && sides.contains { witnesses.allSatisfy($0.contains) }
-            if !result.borrowsOSDMap { result.strayOSDs = Self.osds(of: absent.map { members[$0] }, inputs) }
+            let absent = osds.filter { !side.contains($0) }
+            if !absent.isEmpty, let lender = sides.first(where: { osds.allSatisfy($0.contains) }) {
+                result.lender = lender.map { members[$0].name }
+            } else {
+                result.strayOSDs = Set(absent.flatMap { members[$0].osds }.map(\.osd))
+            }
             return result
         }
-    }
-
-    /// The OSDs that members stand for. A store of collected maps decides only for OSDs whose own map is unknown.
-    private static func osds(of members: [Member], _ inputs: Rescue.Inputs) -> Set<Int32> {
-        let collected = members.filter(\.osds.isEmpty).compactMap(\.source)
-        let unseen = Rescue.Inputs.osds(in: collected).subtracting(inputs.seen.map(\.osd))
-        return unseen.union(members.flatMap(\.osds).map(\.osd))
     }
 
     private static func members(of inputs: Rescue.Inputs) -> [Member] {
@@ -134,16 +131,13 @@ extension Rescue.Inputs {
         let matches = sides.filter { names.allSatisfy($0.contains) }
         guard matches.count == 1, let side = matches.first else { throw UnchosenSides(sides: sides) }
         func isOwn(_ cluster: CephUUID?) -> Bool { cluster == nil || cluster == side.cluster }
-        let rest = (old + maps).filter { !side.contains($0.name) }
-        let foreign = rest.filter { !isOwn(StoreProfile($0).cluster) }
+        let all = old + maps
+        let foreign = all.filter { !side.contains($0.name) && !isOwn(StoreProfile($0).cluster) }
         borrowsOSDMap = side.borrowsOSDMap
-        strayOSDs = side.strayOSDs
         ranking = side.entries
         old = ranking.map(\.source)
-        maps.removeAll { source in
-            borrowsOSDMap ? foreign.contains { $0 === source } : !side.contains(source.name)
-        }
-        leftOut = rest.filter { source in !(foreign + maps).contains { $0 === source } }
+        maps.removeAll { borrowsOSDMap ? !side.lender.contains($0.name) : !side.contains($0.name) }
+        leftOut = all.filter { source in !(foreign + old + maps).contains { $0 === source } }
         let osds = seen.filter { isOwn($0.map.fsid) }
         seen = borrowsOSDMap ? osds : side.osds
         otherOSDs = osds.filter { other in !seen.contains { $0.map.modified == other.map.modified } }
@@ -151,7 +145,7 @@ extension Rescue.Inputs {
         return foreign
     }
 
-    /// Adds the newest map of an OSD whose other maps are in no store, because they could not be collected.
+    /// Adds the newest map of an OSD whose other maps are in no store. Older `gather` files have only one history per host.
     private mutating func addNewestSeenMap() throws {
         let stored = (oldWithOSDMap + maps).compactMap(\.newestOSDMap?.epoch).max() ?? 0
         guard let newest = seen.max(by: { $0.map.epoch < $1.map.epoch }), newest.map.epoch > stored else {

@@ -5,22 +5,18 @@ import MonitorStore
 
 // Tracks which OSDs' maps were collected, and which OSDs need a dm-crypt key.
 
-extension Rescue.Inputs {
-    /// The OSDs whose own maps are among the inputs.
-    var readOSDs: Set<Int32> { Self.osds(in: collected).union((seen + otherOSDs).map(\.osd)) }
-
-    /// The OSDs from which stores were collected. Each has left its key there.
-    static func osds(in collected: [StoreSource]) -> Set<Int32> {
-        let names = collected.compactMap { RescuedAuth.newest(in: $0)?.state.keys.secrets.keys }.joined()
-        return Set(names.compactMap { $0.type == .osd ? Int32($0.id) : nil })
-    }
-}
-
 extension Rescue {
+    /// The OSDs of the new osdmap whose maps are among the inputs. After a split, each must have shown its own newest map.
+    private var readOSDs: Set<Int32> {
+        let seen = (inputs.seen + inputs.otherOSDs).filter { !osdMap.hasAnother($0.osd, than: $0.map) }
+        let collected = keptOutOSDs.isEmpty ? inputs.collected.flatMap(\.collectedOSDs) : []
+        return Set(seen.map(\.osd) + collected)
+    }
+
     /// OSDs whose own maps are not among the inputs, and that may have seen pools that this store does not know. In a single
     /// history, these are the OSDs that are up. After a split, any OSD may have followed the other side for a while.
     package var unreadOSDs: [Int32] {
-        Set(osdMap.osdNumbers.filter(osdMap.isUp) + keptOutOSDs).subtracting(inputs.readOSDs).sorted()
+        Set(osdMap.osdNumbers.filter(osdMap.isUp) + keptOutOSDs).subtracting(readOSDs).sorted()
     }
 
     /// The hosts of ``unreadOSDs``, as far as old stores record them.
@@ -36,7 +32,7 @@ extension Rescue {
     /// Whether newer OSD maps may have been lost in corrupt parts of the stores, and OSDs that may have them
     /// were not read.
     package var mayLackMaps: Bool {
-        let read = inputs.readOSDs
+        let read = readOSDs
         let existing = osdMap.osdNumbers.filter(osdMap.exists)
         guard read.isEmpty || !read.isSuperset(of: existing) else { return false }
         return inputs.oldWithOSDMap.contains { store in
@@ -51,7 +47,7 @@ extension Rescue {
 
     /// Finds the PGs that need OSDs that are absent or kept out. If no OSD was read at all, none counts as absent.
     func findLastHolders() -> LastHolders {
-        let read = inputs.readOSDs
+        let read = readOSDs
         guard !read.isEmpty else { return LastHolders() }
         let present = read.subtracting(keptOutOSDs)
         let absent = osdMap.osdNumbers.filter { osdMap.exists($0) && !present.contains($0) }

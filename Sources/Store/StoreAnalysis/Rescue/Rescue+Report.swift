@@ -89,8 +89,7 @@ extension Rescue {
                     "objects of \(pools.joined(separator: ", ")): their newest copies are only on \(osds.joined(separator: ", "))",
                 meaning: lastHolders.holders.isDisjoint(with: keptOutOSDs)
                     ? "the objects are readable once these OSDs run; data that was only on a dead disk is lost"
-                    : "the objects are unreadable while these OSDs are kept out. Do not wipe them, and see 'OSDs that are kept "
-                        + "out' in docs/operating/monitors-are-dead.md",
+                    : "the objects are unreadable while these OSDs are kept out. Do not wipe them, and see \(Self.keepOutManual)",
                 commands: ["ceph pg ls down", "ceph pg ls stale"])
         ]
     }

@@ -11,23 +11,36 @@ extension Rescue.Inputs {
 
     /// Whether any source has an osdmap that does not lead to the newest one of `maps`.
     func isSplit(from maps: OSDMapSource) -> Bool {
-        !strayOSDs.isEmpty
+        !otherOSDs.isEmpty
             || rivalMaps.contains { !maps.map.continues($0) { maps.map(UInt32(clamping: $0)) } }
     }
 
-    /// The OSDs that must not join the cluster of `maps`. After a split, an unread OSD may have followed either side.
+    /// Whether an OSD of `map` shares its number with another OSD, so that a key or a data directory may belong to either.
+    func isReused(_ osd: Int32, in map: OSDMap) -> Bool {
+        (rivalMaps + seen.filter { $0.osd == osd }.map(\.map)).contains { map.hasAnother(osd, than: $0) }
+    }
+
+    /// The OSDs that must not join the cluster of `maps`. After a split, these are all but the OSDs whose own newest map
+    /// proves that they belong to it.
     func osdsToKeepOut(of maps: OSDMapSource) -> Set<Int32> {
         guard isSplit(from: maps) else { return [] }
         let known = ([maps.map] + rivalMaps).flatMap { map in
             map.osdNumbers.filter { map.exists($0) && !map.state(of: $0).contains(.destroyed) }
         }
-        return Set(known).subtracting(readOSDs).union(strayOSDs)
+        let proven = seen.map(\.osd).filter { !isReused($0, in: maps.map) }
+        return Set(known).subtracting(proven).union(otherOSDs.map(\.osd))
     }
 }
 
 extension Rescue {
     /// Reports what the other histories of the osdmap have, and the OSDs that are kept out.
     var splitLosses: [RescueLoss] { otherHistory + strayOSDs + unverifiedOSDs }
+
+    /// The numbers that belong only to OSDs of the other side.
+    private var strayNumbers: Set<Int32> {
+        let others = Set(inputs.otherOSDs.map(\.osd)).subtracting(inputs.seen.map(\.osd))
+        return others.filter { !inputs.isReused($0, in: osdMap) }
+    }
 
     private var otherHistory: [RescueLoss] {
         guard inputs.isSplit(from: osdMaps) else { return [] }
@@ -48,14 +61,13 @@ extension Rescue {
     }
 
     private var strayOSDs: [RescueLoss] {
-        let osds = inputs.strayOSDs.sorted()
+        let osds = strayNumbers.sorted()
         guard !osds.isEmpty else { return [] }
         return [
             RescueLoss(
                 what: "\(Self.names(of: osds)), on the other side",
                 meaning:
-                    "\(Self.keepOutNotice) Keep the disks until 'ceph pg stat' shows no down, incomplete, stale or unknown PG, "
-                    + "and you have copied what you need from the other side. Then replace these OSDs with new ones",
+                    "\(Self.keepOutNotice) They may have the only copies of some objects. Before you wipe them, see \(Self.keepOutManual)",
                 commands: markDownCommand(for: osds))
         ]
     }
@@ -63,17 +75,21 @@ extension Rescue {
     /// The OSDs that this recovery or an earlier one has kept out without knowing their history.
     private var unverifiedOSDs: [RescueLoss] {
         let barred = osdMap.osdNumbers.filter { osdMap.exists($0) && authKeys.isBarred($0) }
-        let osds = Set(barred + keptOutOSDs).subtracting(inputs.strayOSDs).sorted()
+        let osds = Set(barred + keptOutOSDs).subtracting(strayNumbers).sorted()
         guard !osds.isEmpty else { return [] }
+        let reused = osds.filter { inputs.isReused($0, in: osdMap) }.map {
+            " Two OSDs have the number \($0), and the cluster's has the UUID \(osdMap.osdUUIDs[Int($0)])."
+        }
         return [
             RescueLoss(
                 what: "\(Self.names(of: osds)), perhaps on the other side of a split",
                 meaning:
-                    "\(Self.keepOutNotice) To let in an OSD that has not followed the other side, see 'OSDs that are kept out' "
-                    + "in docs/operating/monitors-are-dead.md",
+                    "\(Self.keepOutNotice)\(reused.joined()) To let in an OSD that has not followed the other side, see \(Self.keepOutManual)",
                 commands: markDownCommand(for: osds))
         ]
     }
+
+    static let keepOutManual = "'OSDs that are kept out' in docs/operating/monitors-are-dead.md"
 
     private static let keepOutNotice =
         "these OSDs are kept out, because an OSD of another history would delete pools and mix up objects. Their keys have no "

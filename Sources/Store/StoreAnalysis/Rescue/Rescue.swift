@@ -24,8 +24,6 @@ package struct Rescue {
         var leftOut: [StoreSource] = []
         /// The newest maps of the cluster's OSDs that are not on the chosen side.
         var otherOSDs: [SeenMap] = []
-        /// The OSDs that have followed another history than the chosen side.
-        var strayOSDs: Set<Int32> = []
         /// Whether the osdmap comes from OSDs that have followed another history than ``old``.
         var borrowsOSDMap = false
         /// The order of ``old``, as ``chooseSide(named:)`` has found it.
