@@ -20,11 +20,13 @@ package struct RescuePlan {
         inputs.members = Self.parse(members, dataDirectory: dataDirectory)
         inputs.now = UTime(seconds: UTime.now.seconds)
         var rescue = try Rescue(inputs)
-        hasNewAdminKey = rescue.ensureAdministrator(Self.newKey(rescue.kindOfNewKeys))
+        let kind = rescue.kindOfNewKeys
+        hasNewAdminKey = rescue.ensureAdministrator(Self.newKey(kind))
+        rescue.ensureKeysOfKeptOutOSDs { Self.newKey(kind) }
         // A monitor prefers the key in its store, which a rotation has made newer than some keyrings.
         monitorKey =
             rescue.authKeys.state.keys.secrets[AuthEntityName(.mon)]?.key ?? sources.monitorKey
-            ?? Self.newKey(rescue.kindOfNewKeys)
+            ?? Self.newKey(kind)
         (self.sources, self.rescue) = (sources, rescue)
     }
 

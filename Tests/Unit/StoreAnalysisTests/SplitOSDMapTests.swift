@@ -122,8 +122,39 @@ import Testing
         return try StoreSource(name: "maps", store)
     }
 
+    @Test func `an OSD's activity shows a split whose epochs are trimmed`() {
+        var stray = beforeSplit
+        #expect(newest.continues(stray) { _ in nil })
+        stray.osdInfos[1].upThru = newest.lastActivity(of: 1) + 1
+        #expect(!newest.continues(stray) { _ in nil })
+    }
+
+    @Test func `after a split, an OSD whose epoch is trimmed is kept out`() throws {
+        var inputs = Rescue.Inputs()
+        inputs.maps = [try Self.collected(newest, from: [0])]
+        inputs.seen = [SeenMap(osd: 0, map: newest), SeenMap(osd: 2, map: beforeSplit)]
+        inputs.otherOSDs = [SeenMap(osd: 1, map: rival)]
+        inputs.members = [("a", "10.0.0.1")]
+        var rescue = try Rescue(inputs)
+        #expect(rescue.keptOutOSDs == [1, 2])
+        let key = try #require(Self.keyring(of: [0]).keys.values.first).key
+        rescue.ensureKeysOfKeptOutOSDs { key }
+        #expect(try barredOSDs(in: written(rescue)) == ["1", "2"])
+    }
+
+    @Test func `a side keeps its osdmap if an unread OSD has followed it`() throws {
+        var chosen = newest
+        chosen.osdInfos[2].upFrom = newest.epoch
+        chosen.crc = nil
+        let store = MemoryStore()
+        try store.apply(chosen.standaloneEpoch)
+        let rescue = try rescue(osds: [rival, rival], from: [StoreSource(name: "a", store)])
+        #expect(rescue.osdMap.modified == chosen.modified)
+        #expect(rescue.keptOutOSDs == [0, 1, 2])
+    }
+
     @Test func `a store that no OSD has followed gets the OSDs' map, and keeps its keys`() throws {
-        let rescue = try rescue(osds: [rival, rival, beforeSplit])
+        let rescue = try rescue(osds: [rival, rival, rival])
         #expect(rescue.osdMap.modified == rival.modified)
         #expect(rescue.authKeys.source === store)
         #expect(rescue.keptOutOSDs == [])

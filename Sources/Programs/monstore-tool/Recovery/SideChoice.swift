@@ -26,7 +26,7 @@ struct SideChoice: ParsableArguments {
             try output.line("  only on this side: \(side.items(notIn: sides))")
             if side.borrowsOSDMap {
                 try output.line(
-                    "  no OSD that was read has followed this side, so the OSDs' osdmap replaces its own")
+                    "  no OSD is known to have followed this side, so the OSDs' osdmap replaces its own")
             } else if !side.strayOSDs.isEmpty {
                 try output.line(
                     "  keeps out: \(side.strayOSDs.sorted().map { "osd.\($0)" }.joined(separator: ", "))")

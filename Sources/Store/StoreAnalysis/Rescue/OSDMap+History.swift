@@ -39,11 +39,20 @@ extension OSDMap {
         if seen.epoch == epoch { return seen.modified == modified }
         guard seen.epoch < epoch else { return false }
         if let same = stored(UInt64(seen.epoch)) { return same.modified == seen.modified }
-        // The store has trimmed that epoch, because the OSD was down for a long time.
-        return seen.poolMax <= poolMax && seen.modified <= modified
-            && seen.pools.allSatisfy { number, pool in
-                pools[number].map { $0.createTime == pool.createTime } ?? true
-            }
+        // The store has trimmed that epoch, so the best evidence is that nothing has gone backwards.
+        let keepsPools = seen.pools.allSatisfy { number, pool in
+            pools[number].map { $0.createTime == pool.createTime } ?? true
+        }
+        let keepsActivity = seen.osdNumbers.allSatisfy { osd in
+            !exists(osd) || hasAnother(osd, than: seen) || seen.lastActivity(of: osd) <= lastActivity(of: osd)
+        }
+        return seen.poolMax <= poolMax && seen.modified <= modified && keepsPools && keepsActivity
+    }
+
+    /// The last epoch in which an OSD has booted or activated a PG.
+    func lastActivity(of osd: Int32) -> UInt32 {
+        guard exists(osd) else { return 0 }
+        return max(osdInfos[Int(osd)].upFrom, osdInfos[Int(osd)].upThru)
     }
 
     /// Whether `seen` is this map or one of its predecessors.

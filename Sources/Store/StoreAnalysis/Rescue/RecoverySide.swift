@@ -68,17 +68,34 @@ package struct RecoverySide {
             let own = side.first { index in sides.count { $0.contains(index) } == 1 }
             var result = RecoverySide(members: side.map { members[$0] })
             result.selection = (own.map { [$0] } ?? side).map { members[$0].name }
-            let osds = members.indices.filter {
-                !members[$0].osds.isEmpty && members[$0].cluster == result.cluster
-            }
-            let absent = osds.filter { !side.contains($0) }
-            if !absent.isEmpty, let lender = sides.first(where: { osds.allSatisfy($0.contains) }) {
-                result.lender = lender.map { members[$0].name }
-            } else {
-                result.strayOSDs = Set(absent.flatMap { members[$0].osds }.map(\.osd))
-            }
+            result.chooseOSDMap(among: sides, of: members)
             return result
         }
+    }
+
+    /// Borrows the osdmap of the side that has all OSDs, unless an unread OSD has followed this side.
+    private mutating func chooseOSDMap(among sides: [[Int]], of all: [Member]) {
+        let osds = all.indices.filter { !all[$0].osds.isEmpty && all[$0].cluster == cluster }
+        let absent = osds.map { all[$0] }.filter { !contains($0.name) }
+        guard !absent.isEmpty else { return }
+        let unread = lastMapOfOSDs(except: Set(osds.flatMap { all[$0].osds }.map(\.osd)))
+        let other = sides.first { osds.allSatisfy($0.contains) }?.map { all[$0] }
+        if let other, other.allSatisfy({ unread?.agrees(with: $0) != false }) {
+            lender = other.map(\.name)
+        } else {
+            strayOSDs = Set(absent.flatMap(\.osds).map(\.osd))
+        }
+    }
+
+    /// The newest map of this side in which any but the given OSDs was active.
+    private func lastMapOfOSDs(except read: Set<Int32>) -> Member? {
+        let newest = members.max { $0.map?.epoch ?? 0 < $1.map?.epoch ?? 0 }
+        guard let map = newest?.map, let source = newest?.source,
+            let epoch = map.osdNumbers.filter({ !read.contains($0) }).map(map.lastActivity).max()
+        else { return nil }
+        return Member(
+            name: source.name, map: OSDMapSource.fullMap(UInt64(epoch), source), cluster: cluster,
+            source: source)
     }
 
     private static func members(of inputs: Rescue.Inputs) -> [Member] {
@@ -102,7 +119,9 @@ package struct RecoverySide {
                 isSame(OSDMapSource.fullMap(UInt64(seen.map.epoch), $0))
             }
             // Two clusters have OSDs with the same numbers.
-            let name = "osd.\(seen.osd)@\(seen.map.fsid.description.prefix(8))"
+            var name = "osd.\(seen.osd)@\(seen.map.fsid.description.prefix(8))"
+            // So may two histories.
+            if osds.contains(where: { $0.name == name }) { name += ".\(osds.count)" }
             osds.append(
                 Member(name: name, map: seen.map, cluster: seen.map.fsid, source: source, osds: [seen]))
         }

@@ -78,7 +78,7 @@ extension Rescue {
         let lost = lockedOSDs.count
         if lost > 0 { return "with disk keys of \(count) of \(count + lost) encrypted OSDs" }
         guard mayLackConfiguration else {
-            return count == 0 ? "no disk keys among them" : "with disk keys of \(count) encrypted OSDs"
+            return count == 0 ? "found, and none is a disk key" : "with disk keys of \(count) encrypted OSDs"
         }
         return count == 0
             ? "perhaps without disk keys of encrypted OSDs"

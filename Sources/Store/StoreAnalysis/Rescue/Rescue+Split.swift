@@ -21,14 +21,16 @@ extension Rescue.Inputs {
     }
 
     /// The OSDs that must not join the cluster of `maps`. After a split, these are all but the OSDs whose own newest map
-    /// proves that they belong to it.
+    /// is one of `maps`.
     func osdsToKeepOut(of maps: OSDMapSource) -> Set<Int32> {
         guard isSplit(from: maps) else { return [] }
         let known = ([maps.map] + rivalMaps).flatMap { map in
             map.osdNumbers.filter { map.exists($0) && !map.state(of: $0).contains(.destroyed) }
         }
-        let proven = seen.map(\.osd).filter { !isReused($0, in: maps.map) }
-        return Set(known).subtracting(proven).union(otherOSDs.map(\.osd))
+        let proven = seen.filter {
+            maps.map($0.map.epoch)?.modified == $0.map.modified && !isReused($0.osd, in: maps.map)
+        }
+        return Set(known).subtracting(proven.map(\.osd)).union(otherOSDs.map(\.osd))
     }
 }
 
@@ -50,7 +52,7 @@ extension Rescue {
         }
         let origin =
             inputs.borrowsOSDMap
-            ? "no OSD that was read has followed the chosen side, so the new store has the OSDs' osdmap"
+            ? "no OSD is known to have followed the chosen side, so the new store has the OSDs' osdmap"
             : "the new store has only the osdmap of the chosen side"
         let lost = pools.isEmpty ? "" : ". That map lacks \(StoreInventory.shortList(Set(pools).sorted()))"
         return [

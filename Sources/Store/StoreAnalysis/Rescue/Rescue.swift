@@ -115,6 +115,11 @@ package struct Rescue {
     /// - Returns: whether a key was created.
     package mutating func ensureAdministrator(_ key: CryptoKey) -> Bool { authKeys.ensureAdministrator(key) }
 
+    /// Gives each OSD that is kept out a key. Rook would create a missing one, with all capabilities.
+    package mutating func ensureKeysOfKeptOutOSDs(_ newKey: () -> CryptoKey) {
+        authKeys.ensureKeys(of: keptOutOSDs, newKey)
+    }
+
     private static func knownMembers(_ source: StoreSource?) -> MonMap {
         guard let source, let version = source.intactVersions(of: StorePrefix.monMap)?.upperBound else {
             return MonMap()

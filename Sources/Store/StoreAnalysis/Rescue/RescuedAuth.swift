@@ -90,6 +90,13 @@ package struct RescuedAuth {
         added.append(name)
     }
 
+    /// Gives a key without capabilities to each of the OSDs that has none.
+    mutating func ensureKeys(of osds: [Int32], _ newKey: () -> CryptoKey) {
+        for name in osds.map({ AuthEntityName(.osd, "\($0)") }) where !state.keys.secrets.contains(name) {
+            state.keys.secrets[name] = EntityAuth(key: newKey(), capTexts: [])
+        }
+    }
+
     /// Whether an earlier recovery has kept an OSD out.
     func isBarred(_ osd: Int32) -> Bool {
         state.keys.secrets[AuthEntityName(.osd, "\(osd)")]?.caps.isEmpty == true
@@ -160,7 +167,7 @@ package struct RescuedAuth {
     }
 
     /// Returns a transaction that stores the database as one new full version.
-    /// - Parameter osds: these lose all capabilities, so that they get no osdmap. Their keys stay, or Rook would create new ones.
+    /// - Parameter osds: these lose all capabilities, so that they get no osdmap.
     func transaction(release: CephRelease, barring osds: [Int32]) -> StoreTransaction {
         let next = version &+ 1
         var full = state
