@@ -28,7 +28,8 @@ import Testing
 
     private func rescue(_ stores: [StoreSource], _ seen: [SeenMap], side: [String] = []) throws -> Rescue {
         var inputs = Rescue.Inputs()
-        inputs.old = stores
+        inputs.old = stores.filter { !$0.isCollected }
+        inputs.maps = stores.filter(\.isCollected)
         inputs.seen = seen
         inputs.members = [("a", "127.0.0.1")]
         try inputs.chooseSide(named: side)
@@ -153,6 +154,18 @@ import Testing
         return try StoreSource(name: name, store, gaps: [gap])
     }
 
+    /// The maps that `ceph-objectstore-tool` collects from an OSD.
+    private func collect(from osd: ModelOSD, _ histories: [MapHistory]) throws -> StoreSource {
+        let history = try #require(histories.first { $0.maps.contains { $0.modified == osd.seen.modified } })
+        let store = try history.store(at: osd.seen.epoch, on: old)
+        var others = StoreTransaction()
+        for prefix in ["paxos", "monmap", "mkfs", "auth"] {
+            for key in try store.keys(of: prefix) { others.erase(prefix, key) }
+        }
+        try store.apply(others)
+        return try StoreSource(name: "maps\(osd.number)", store)
+    }
+
     /// - Returns: whether the seed's disaster left enough for a rescue.
     private func worstDay(_ seed: UInt64) throws -> Bool {
         var random = SeededRandom(seed: seed)
@@ -185,7 +198,7 @@ import Testing
         let seen = read.map { SeenMap(osd: $0.number, map: $0.seen) }
         // A rescue needs at least one store with an OSD map.
         guard stores.contains(where: { $0.newestOSDMap != nil }) else { return false }
-        for rescue in try rescueOfEachSide(stores, seen) {
+        for rescue in try rescueOfEachSide(stores + read.map { try collect(from: $0, histories) }, seen) {
             for osd in osds where !rescue.keptOutOSDs.contains(osd.number) {
                 let losses = osd.losses(with: rescue.osdMap)
                 let isRead = read.contains { $0.number == osd.number }
@@ -193,8 +206,11 @@ import Testing
                 #expect(losses.isEmpty || isNamed, "seed \(seed): \(losses)")
                 #expect(rescue.osdMap.poolMax >= osd.seen.poolMax || isNamed, "seed \(seed)")
             }
-            guard read.count == osds.count else { continue }
-            #expect(read.contains { !rescue.keptOutOSDs.contains($0.number) }, "seed \(seed)")
+            let agree = histories.contains { history in
+                osds.allSatisfy { $0.ends.contains { $0.modified == history.last.modified } }
+            }
+            guard agree, read.count == osds.count else { continue }
+            #expect(rescue.keptOutOSDs == [], "seed \(seed)")
         }
         return true
     }
