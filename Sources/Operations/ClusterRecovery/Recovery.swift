@@ -17,8 +17,8 @@ package final class Recovery {
         package var dataDirectory: String?
         /// The new monitors, as `NAME` or `NAME=ADDRESS`. Empty means the data directory's monitor alone.
         package var members: [String] = []
-        /// Sources on the side that the operator has chosen, if there are several clusters or histories.
-        package var side: [String] = []
+        /// The operator's choice, if there are several clusters or histories.
+        package var side = ChosenSide()
         /// Nil detects the deployment from the path of the data directory.
         package var deployment: Deployment?
         /// The shell command that runs a command on another host.
@@ -164,7 +164,7 @@ package final class Recovery {
     private func requireHostsCluster(_ fsid: CephUUID, from sources: RecoverySources) throws {
         let witnesses = (sources.inputs.old + sources.inputs.maps).filter { StoreProfile($0).cluster == fsid }
         let names = (witnesses.isEmpty ? sources.inputs.maps : witnesses).map(\.name)
-        guard settings.side.isEmpty, !names.contains(where: ([target.path] + given).contains),
+        guard settings.side.sources.isEmpty, !names.contains(where: ([target.path] + given).contains),
             let host = HostCluster(of: target.path, root: settings.root), host.fsid != fsid,
             let name = names.first
         else { return }

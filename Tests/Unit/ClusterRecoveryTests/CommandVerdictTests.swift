@@ -93,16 +93,24 @@ private struct Outage {
         #expect(!isOneHistory, "\(label): \(result.text)")
         #expect(result.status == 1 && !FileManager.default.fileExists(atPath: target), "\(label)")
         for side in sides {
-            let command = try #require(side.firstMatch(of: /to recover from it: (.*)/)).1
-            let chosen = try Program.run("sh", ["-c", String(command)])
-            // A store without any osdmap is nothing to recover from.
-            guard side.contains("newest osdmap: ") else { continue }
-            try checkResult(chosen, from: stores.filter { side.contains("  \($0.path): ") })
-            let cluster = try StoreProfile(SnapshotStore(path: "\(target)/store.db")).cluster
-            #expect(side.hasPrefix("cluster \(cluster?.description ?? "")\n"), "\(label): \(side)")
-            try FileManager.default.removeItem(atPath: target)
+            for command in side.matches(of: /(?:to recover from it|with the OSDs' osdmap): (.*)/) {
+                try checkCommand(String(command.1), of: side)
+            }
         }
         return sides.count
+    }
+
+    private func checkCommand(_ command: String, of side: Substring) throws {
+        let chosen = try Program.run("sh", ["-c", command])
+        defer { try? FileManager.default.removeItem(atPath: target) }
+        // A store without any osdmap is nothing to recover from.
+        guard side.contains("newest osdmap: ") else { return }
+        try checkResult(chosen, from: stores.filter { side.contains("  \($0.path): ") })
+        let cluster = try StoreProfile(SnapshotStore(path: "\(target)/store.db")).cluster
+        #expect(side.hasPrefix("cluster \(cluster?.description ?? "")\n"), "\(label): \(side)")
+        if command.hasSuffix("--osdmap-from-osds") {
+            #expect(!chosen.text.contains(", on the other side: "), "\(label): \(chosen.text)")
+        }
     }
 
     private func checkResult(_ result: ProgramResult, from chosen: [SavedSource]) throws {
@@ -135,7 +143,6 @@ private struct Outage {
         let units = strays.compactMap(\.osd).map { "ceph-osd@\($0)" }
         #expect(Set(units).isSubset(of: masked), "\(label)")
         #expect(masked.isEmpty || plan.contains("the monitor is not started"), "\(label)")
-        #expect(osds.isEmpty || strays.count < osds.count, "no OSD is left: \(label)")
         let pools = try Self.pools(items(in: target))
         for osd in osds where !masked.contains("ceph-osd@\(osd.osd ?? -1)") {
             let lost = Self.pools(osd.truth.items).subtracting(pools).subtracting(

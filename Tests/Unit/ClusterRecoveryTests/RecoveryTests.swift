@@ -127,7 +127,7 @@ import Testing
         _ = try split.apply(split.makePlan())
         settings.dataDirectory = own
         settings.members = []
-        settings.side = [own]
+        settings.side.sources = [own]
         let plan = try makeRecovery().makePlan()
         #expect(plan.contents.rescue.formerMonitors == ["b", "c"])
         #expect(plan.monitor.steps.contains { $0.hasPrefix("on every other host that had a monitor:") })

@@ -29,13 +29,15 @@ import Testing
     }
 
     /// - Parameter osds: the newest maps of osd.0, osd.1 and so on.
-    private func rescue(osds: [OSDMap], from stores: [StoreSource]? = nil) throws -> Rescue {
+    private func rescue(osds: [OSDMap], from stores: [StoreSource]? = nil, borrows: Bool = false) throws
+        -> Rescue
+    {
         var inputs = Rescue.Inputs()
         inputs.old = stores ?? [store]
         inputs.seen = osds.enumerated().map { SeenMap(osd: Int32($0), map: $1) }
         inputs.keyrings = [try Self.keyring(of: [0, 1, 2])]
         inputs.members = [("a", "10.0.0.1")]
-        try inputs.chooseSide(named: ["a"])
+        try inputs.chooseSide(ChosenSide(sources: ["a"], takesOSDMapFromOSDs: borrows))
         return try Rescue(inputs)
     }
 
@@ -142,19 +144,18 @@ import Testing
         #expect(try barredOSDs(in: written(rescue)) == ["1", "2"])
     }
 
-    @Test func `a side keeps its osdmap if an unread OSD has followed it`() throws {
-        var chosen = newest
-        chosen.osdInfos[2].upFrom = newest.epoch
-        chosen.crc = nil
-        let store = MemoryStore()
-        try store.apply(chosen.standaloneEpoch)
-        let rescue = try rescue(osds: [rival, rival], from: [StoreSource(name: "a", store)])
-        #expect(rescue.osdMap.modified == chosen.modified)
+    @Test func `a side keeps its osdmap, even if every OSD that was read has followed the other`() throws {
+        let rescue = try rescue(osds: [rival, rival])
+        #expect(rescue.osdMap.modified == newest.modified)
         #expect(rescue.keptOutOSDs == [0, 1, 2])
     }
 
-    @Test func `a store that no OSD has followed gets the OSDs' map, and keeps its keys`() throws {
-        let rescue = try rescue(osds: [rival, rival, rival])
+    @Test func `OSDs of several histories cannot provide the osdmap`() {
+        #expect(throws: Rescue.Failure.self) { try rescue(osds: [newest, rival], borrows: true) }
+    }
+
+    @Test func `a store gets the OSDs' map on request, and keeps its keys`() throws {
+        let rescue = try rescue(osds: [rival, rival, rival], borrows: true)
         #expect(rescue.osdMap.modified == rival.modified)
         #expect(rescue.authKeys.source === store)
         #expect(rescue.keptOutOSDs == [])
@@ -168,10 +169,13 @@ import Testing
         filesystem.mdsMap.lastFailureOSDEpoch = newest.epoch + 50
         var fsMap = FSMap()
         fsMap.filesystems[1] = filesystem
-        let kept = try RescuedFilesystems(fsMap, known: newest, rescue(osds: [rival]).osdMaps).map
+        let kept = try RescuedFilesystems(fsMap, known: newest, rescue(osds: [rival], borrows: true).osdMaps)
+            .map
         #expect(kept.filesystems[1]?.mdsMap.lastFailureOSDEpoch == rival.epoch)
         rival.pools[filesystem.mdsMap.metadataPool]?.createTime = rival.modified
-        let dropped = try RescuedFilesystems(fsMap, known: newest, rescue(osds: [rival]).osdMaps).map
+        let dropped = try RescuedFilesystems(
+            fsMap, known: newest, rescue(osds: [rival], borrows: true).osdMaps
+        ).map
         #expect(dropped.filesystems.isEmpty)
     }
 }

@@ -26,13 +26,15 @@ import Testing
         first = history.last
     }
 
-    private func rescue(_ stores: [StoreSource], _ seen: [SeenMap], side: [String] = []) throws -> Rescue {
+    private func rescue(_ stores: [StoreSource], _ seen: [SeenMap], side: ChosenSide = ChosenSide()) throws
+        -> Rescue
+    {
         var inputs = Rescue.Inputs()
         inputs.old = stores.filter { !$0.isCollected }
         inputs.maps = stores.filter(\.isCollected)
         inputs.seen = seen
         inputs.members = [("a", "127.0.0.1")]
-        try inputs.chooseSide(named: side)
+        try inputs.chooseSide(side)
         return try Rescue(inputs)
     }
 
@@ -40,8 +42,10 @@ import Testing
         do {
             return [try rescue(stores, seen)]
         } catch let unchosen as UnchosenSides {
-            return try unchosen.sides.filter { $0.newestMap != nil }.map {
-                try rescue(stores, seen, side: $0.selection)
+            return try unchosen.sides.filter { $0.newestMap != nil }.map { side in
+                let borrows = !side.strayOSDs.isEmpty && side.sideOfAllOSDs(among: unchosen.sides) != nil
+                return try rescue(
+                    stores, seen, side: ChosenSide(sources: side.selection, takesOSDMapFromOSDs: borrows))
             }
         }
     }

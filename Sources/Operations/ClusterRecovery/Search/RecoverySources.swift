@@ -24,11 +24,11 @@ package struct RecoverySources {
     ///   - osdMaps: data directories of stopped OSDs, or stores with extracted maps.
     ///   - old: monitor stores, backups and archives.
     ///   - found: the paths that the operator has not named. They are left out if they cannot be read.
-    ///   - side: sources on the side that the operator has chosen.
+    ///   - side: the side that the operator has chosen.
     ///   - name: returns the name to show for a path.
     /// - Throws: ``UnchosenSides`` if the operator must choose.
     package init(
-        osdMaps: [String], old: [String], found: Set<String> = [], keyrings: [String], side: [String],
+        osdMaps: [String], old: [String], found: Set<String> = [], keyrings: [String], side: ChosenSide,
         opener: SourceOpener, name: (String) -> String = { $0 }
     ) throws {
         self.opener = opener
@@ -45,7 +45,7 @@ package struct RecoverySources {
             try add(opener.source(at: path, named: name(path)), path)
         }
         if !osds.isEmpty { try extractMaps(of: osds) }
-        let foreign = try inputs.chooseSide(named: side)
+        let foreign = try inputs.chooseSide(side)
         warnings += foreign.map { "leaving out \($0.name), which belongs to another cluster" }
         // A keyring does not name its cluster, so only its directory and its secrets show that.
         let excluded = Set(foreign.flatMap { origins[$0.name] ?? [] })

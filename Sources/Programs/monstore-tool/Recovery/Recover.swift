@@ -71,7 +71,7 @@ struct Recover: ParsableCommand {
         settings.root = root
         settings.dataDirectory = into
         settings.members = members
-        settings.side = choice.side
+        settings.side = choice.chosen
         settings.deployment = deployment
         settings.ssh = ssh
         settings.startCommand = start

@@ -101,7 +101,7 @@ struct RescueStore: ParsableCommand {
         defer { withExtendedLifetime(opener) {} }
         do {
             return try RecoverySources(
-                osdMaps: osdMaps, old: old, keyrings: keyrings, side: choice.side, opener: opener)
+                osdMaps: osdMaps, old: old, keyrings: keyrings, side: choice.chosen, opener: opener)
         } catch let unchosen as UnchosenSides {
             throw try choice.offer(unchosen.sides, members: members) { _ in (target, []) }
         }

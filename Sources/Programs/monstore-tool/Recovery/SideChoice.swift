@@ -11,6 +11,13 @@ struct SideChoice: ParsableArguments {
             "if the sources have several clusters or histories, recover the one with this source",
             valueName: "source"))
     var side: [String] = []
+    @Flag(
+        help:
+            "take the osdmap from the OSDs, and only the keys, options and file systems from the stores of the side"
+    )
+    var osdmapFromOsds = false
+
+    var chosen: ChosenSide { ChosenSide(sources: side, takesOSDMapFromOSDs: osdmapFromOsds) }
 
     /// Prints each side with the command that recovers from it.
     /// - Parameter destination: returns the data directory for a side, and the options that the command lacks so far.
@@ -24,10 +31,7 @@ struct SideChoice: ParsableArguments {
             try output.line("side \(number + 1): cluster \(side.cluster?.description ?? "unknown")")
             for line in Self.sources(of: side) { try output.line("  \(line)") }
             try output.line("  only on this side: \(side.items(notIn: sides))")
-            if side.borrowsOSDMap {
-                try output.line(
-                    "  no OSD is known to have followed this side, so the OSDs' osdmap replaces its own")
-            } else if !side.strayOSDs.isEmpty {
+            if !side.strayOSDs.isEmpty {
                 try output.line(
                     "  keeps out: \(side.strayOSDs.sorted().map { "osd.\($0)" }.joined(separator: ", "))")
             }
@@ -35,6 +39,11 @@ struct SideChoice: ParsableArguments {
             let monitors = Self.monitors(members, in: path, on: side, of: sides)
             let words = options + ["--members"] + monitors + side.selection.map { "--side=\($0)" }
             try output.line("  to recover from it: \(Self.command(adding: words))")
+            guard !side.strayOSDs.isEmpty, side.sideOfAllOSDs(among: sides) != nil else { continue }
+            let withOSDs = Self.command(adding: words + ["--osdmap-from-osds"])
+            try output.line(
+                "  or, if no OSD has ever followed this side, to keep its keys and options with the OSDs' osdmap: \(withOSDs)"
+            )
         }
         try output.finish()
         let cause =
@@ -78,7 +87,8 @@ struct SideChoice: ParsableArguments {
     static func command(adding options: [String]) -> String {
         let arguments = Invocation.arguments
         // The command for a dry run's side must still ask before it writes.
-        let dropped = arguments.contains("--dry-run") ? ["--dry-run", "--yes"] : []
+        let dropped =
+            ["--osdmap-from-osds"] + (arguments.contains("--dry-run") ? ["--dry-run", "--yes"] : [])
         let replaced = ["--side", "--members"].filter { name in options.contains { $0.hasPrefix(name) } }
         var words: [String] = []
         var rest = arguments[...]

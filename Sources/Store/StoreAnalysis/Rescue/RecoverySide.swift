@@ -28,12 +28,9 @@ package struct RecoverySide {
     private var members: [Member]
     /// The names of sources that are together only on this side.
     package private(set) var selection: [String] = []
-    /// The sources of the side that has all OSDs of the cluster, if that is another side. Its osdmap replaces this side's.
-    fileprivate private(set) var lender: [String] = []
-    /// The OSDs that have followed another history, and that a recovery from this side keeps out.
+    /// The cluster's OSDs that have followed another history.
     package private(set) var strayOSDs: Set<Int32> = []
 
-    package var borrowsOSDMap: Bool { !lender.isEmpty }
     package var cluster: CephUUID? { members.lazy.compactMap(\.cluster).first }
     /// The monitor stores and backups, the newest first.
     package var entries: [StoreRanking.Entry] { StoreRanking.sorted(members.compactMap(\.entry)) }
@@ -46,6 +43,11 @@ package struct RecoverySide {
         var listed: Set<String> = []
         let items = sides.flatMap { own.items(notIn: $0.inventory) }.filter { listed.insert($0).inserted }
         return StoreInventory.shortList(items)
+    }
+
+    /// The side that has all OSDs of this side's cluster. Nil if the OSDs disagree, or if none was read.
+    package func sideOfAllOSDs(among sides: [RecoverySide]) -> RecoverySide? {
+        sides.first { $0.cluster == cluster && $0.strayOSDs.isEmpty && !$0.osds.isEmpty }
     }
 
     private var inventory: StoreInventory { StoreInventory(entries.first?.source, map: newestMap) }
@@ -68,34 +70,10 @@ package struct RecoverySide {
             let own = side.first { index in sides.count { $0.contains(index) } == 1 }
             var result = RecoverySide(members: side.map { members[$0] })
             result.selection = (own.map { [$0] } ?? side).map { members[$0].name }
-            result.chooseOSDMap(among: sides, of: members)
+            let others = members.filter { $0.cluster == result.cluster && !result.contains($0.name) }
+            result.strayOSDs = Set(others.flatMap(\.osds).map(\.osd))
             return result
         }
-    }
-
-    /// Borrows the osdmap of the side that has all OSDs, unless an unread OSD has followed this side.
-    private mutating func chooseOSDMap(among sides: [[Int]], of all: [Member]) {
-        let osds = all.indices.filter { !all[$0].osds.isEmpty && all[$0].cluster == cluster }
-        let absent = osds.map { all[$0] }.filter { !contains($0.name) }
-        guard !absent.isEmpty else { return }
-        let unread = lastMapOfOSDs(except: Set(osds.flatMap { all[$0].osds }.map(\.osd)))
-        let other = sides.first { osds.allSatisfy($0.contains) }?.map { all[$0] }
-        if let other, other.allSatisfy({ unread?.agrees(with: $0) != false }) {
-            lender = other.map(\.name)
-        } else {
-            strayOSDs = Set(absent.flatMap(\.osds).map(\.osd))
-        }
-    }
-
-    /// The newest map of this side in which any but the given OSDs was active.
-    private func lastMapOfOSDs(except read: Set<Int32>) -> Member? {
-        let newest = members.max { $0.map?.epoch ?? 0 < $1.map?.epoch ?? 0 }
-        guard let map = newest?.map, let source = newest?.source,
-            let epoch = map.osdNumbers.filter({ !read.contains($0) }).map(map.lastActivity).max()
-        else { return nil }
-        return Member(
-            name: source.name, map: OSDMapSource.fullMap(UInt64(epoch), source), cluster: cluster,
-            source: source)
     }
 
     private static func members(of inputs: Rescue.Inputs) -> [Member] {
@@ -138,28 +116,48 @@ package struct UnchosenSides: Error {
     package nonisolated(unsafe) let sides: [RecoverySide]
 }
 
+/// The operator's choice among the sides.
+package struct ChosenSide {
+    /// The names of sources on the side.
+    package var sources: [String]
+    /// Whether the OSDs' osdmap replaces that of the side's stores.
+    package var takesOSDMapFromOSDs: Bool
+
+    package init(sources: [String] = [], takesOSDMapFromOSDs: Bool = false) {
+        self.sources = sources
+        self.takesOSDMapFromOSDs = takesOSDMapFromOSDs
+    }
+}
+
 extension Rescue.Inputs {
     /// Keeps the sources of one side, the newest store first, so that the versions of their services can be compared.
-    /// - Parameter names: sources on the side that the operator has chosen.
     /// - Returns: the stores of other clusters.
-    /// - Throws: ``UnchosenSides`` unless exactly one side has all these sources.
+    /// - Throws: ``UnchosenSides`` unless exactly one side has all the sources that the operator has named.
     @discardableResult
-    package mutating func chooseSide(named names: [String] = []) throws -> [StoreSource] {
+    package mutating func chooseSide(_ choice: ChosenSide = ChosenSide()) throws -> [StoreSource] {
         let sides = RecoverySide.all(of: self)
         guard !sides.isEmpty else { return [] }
-        let matches = sides.filter { names.allSatisfy($0.contains) }
+        let matches = sides.filter { choice.sources.allSatisfy($0.contains) }
         guard matches.count == 1, let side = matches.first else { throw UnchosenSides(sides: sides) }
+        guard let mapSide = choice.takesOSDMapFromOSDs ? side.sideOfAllOSDs(among: sides) : side else {
+            throw Rescue.Failure(
+                description:
+                    "cannot take the osdmap from the OSDs: they have several histories, or none was read; "
+                    + "leave out --osdmap-from-osds")
+        }
         func isOwn(_ cluster: CephUUID?) -> Bool { cluster == nil || cluster == side.cluster }
         let all = old + maps
         let foreign = all.filter { !side.contains($0.name) && !isOwn(StoreProfile($0).cluster) }
-        borrowsOSDMap = side.borrowsOSDMap
+        borrowsOSDMap = choice.takesOSDMapFromOSDs
         ranking = side.entries
         old = ranking.map(\.source)
-        maps.removeAll { borrowsOSDMap ? !side.lender.contains($0.name) : !side.contains($0.name) }
+        maps.removeAll { !mapSide.contains($0.name) }
         leftOut = all.filter { source in !(foreign + old + maps).contains { $0 === source } }
-        let osds = seen.filter { isOwn($0.map.fsid) }
-        seen = borrowsOSDMap ? osds : side.osds
-        otherOSDs = osds.filter { other in !seen.contains { $0.map.modified == other.map.modified } }
+        let chosen = mapSide.osds
+        otherOSDs = seen.filter { other in
+            isOwn(other.map.fsid) && !chosen.contains { $0.map.modified == other.map.modified }
+        }
+        seen = chosen
         try addNewestSeenMap()
         return foreign
     }

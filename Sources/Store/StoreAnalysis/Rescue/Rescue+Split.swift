@@ -52,7 +52,7 @@ extension Rescue {
         }
         let origin =
             inputs.borrowsOSDMap
-            ? "no OSD is known to have followed the chosen side, so the new store has the OSDs' osdmap"
+            ? "the new store has the OSDs' osdmap, and not that of the chosen side's stores"
             : "the new store has only the osdmap of the chosen side"
         let lost = pools.isEmpty ? "" : ". That map lacks \(StoreInventory.shortList(Set(pools).sorted()))"
         return [

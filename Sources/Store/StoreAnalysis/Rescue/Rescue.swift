@@ -24,9 +24,9 @@ package struct Rescue {
         var leftOut: [StoreSource] = []
         /// The newest maps of the cluster's OSDs that are not on the chosen side.
         var otherOSDs: [SeenMap] = []
-        /// Whether the osdmap comes from OSDs that have followed another history than ``old``.
+        /// Whether the operator wants the OSDs' osdmap in place of that of ``old``.
         var borrowsOSDMap = false
-        /// The order of ``old``, as ``chooseSide(named:)`` has found it.
+        /// The order of ``old``, as ``chooseSide(_:)`` has found it.
         var ranking: [StoreRanking.Entry] = []
         /// The time of the recovery, which tells its monmap from that of another recovery.
         package var now: UTime?
