@@ -227,7 +227,8 @@ let package = Package(
             name: "ClusterRecovery",
             dependencies: [
                 "ByteText", "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement",
-                "ClusterArchive", "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport",
+                "CephTypes", "ClusterArchive", "Messenger", "Monitor", "MonitorStore", "StoreAnalysis",
+                "SystemSupport",
                 nio, nioPosix,
             ], path: "Sources/Operations/ClusterRecovery"),
         .target(

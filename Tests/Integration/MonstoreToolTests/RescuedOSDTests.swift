@@ -91,6 +91,22 @@ import Testing
         #expect(plan.status == 1 && plan.text.contains("osd.1: osdmap e18"), "\(plan.text)\(plan.errorText)")
     }
 
+    @Test
+    func `An OSD that may have changed sides does not join two histories, unless a monitor's store does`()
+        throws
+    {
+        let osds = [try makeOSD(0, epoch: 20), try makeOSD(1, epoch: 18)]
+        try Tool.run("\(osds[0])/maps", "rm", "osdmap", "19", "--no-undo")
+        let words =
+            ["\(directory.path)/ceph-a", "rescue", "--dry-run", "--members", "a=127.0.0.1", "--osd-maps"]
+            + osds
+        let stopped = try staged.run(words)
+        #expect(stopped.status == 1 && stopped.text.contains("keeps out: osd.0"), "\(stopped.text)")
+        let plan = try staged.run(words + ["--side", "osd.1@062ada58"])
+        #expect(plan.text.contains("epochs 1 to 18"), "\(plan.text)\(plan.errorText)")
+        #expect(try staged.run(words + ["--old", old]).status == 0)
+    }
+
     @Test func `OSDs of two histories on one host keep their own epochs`() throws {
         let osds = [try makeRivalOSD(0), try makeOSD(1, epoch: 20)]
         let words = [

@@ -127,7 +127,7 @@ import Testing
     @Test func `an OSD's activity shows a split whose epochs are trimmed`() {
         var stray = beforeSplit
         #expect(newest.continues(stray) { _ in nil })
-        stray.osdInfos[1].upThru = newest.lastActivity(of: 1) + 1
+        stray.osdInfos[1].upThru = max(newest.osdInfos[1].upFrom, newest.osdInfos[1].upThru) + 1
         #expect(!newest.continues(stray) { _ in nil })
     }
 

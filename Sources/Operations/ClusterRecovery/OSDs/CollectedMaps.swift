@@ -1,4 +1,5 @@
 import CephPlacement
+import CephTypes
 import MonitorStore
 import StoreAnalysis
 import SystemSupport
@@ -57,7 +58,11 @@ struct CollectedMaps {
         guard let store = try? SnapshotStore(path: MonitorDirectory(path: path).database) else {
             return false
         }
-        return StoreProfile(store).osdMap?.continues(map, in: store) == true
+        guard let newest = StoreProfile(store).osdMap, newest.continues(map, in: store) else { return false }
+        // A missing incremental can mean that the store's first OSD has changed sides there.
+        return (map.epoch..<newest.epoch).allSatisfy { epoch in
+            (try? store.value(of: StoreKey(StorePrefix.osdMap, "\(UInt64(epoch) + 1)"))) != nil
+        }
     }
 
     private mutating func note(_ error: any Error, of osd: OSDDirectory) {

@@ -25,9 +25,19 @@ extension StoreSource {
         let names = RescuedAuth.newest(in: self)?.state.keys.secrets.keys ?? []
         return names.compactMap { $0.type == .osd ? Int32($0.id) : nil }
     }
+
+    /// Whether the maps between two epochs may belong to different histories. An OSD that changes sides keeps its earlier
+    /// maps. It cannot apply the other side's next incremental, and stores only the full map of that epoch.
+    func mayChangeHistory(after first: UInt64, until last: UInt64) -> Bool {
+        isCollected && osdMapsWithoutIncremental.contains { $0 > first && $0 <= last }
+    }
 }
 
 extension OSDMap {
+    func isSame(as other: OSDMap?) -> Bool {
+        other?.fsid == fsid && other?.epoch == epoch && other?.modified == modified
+    }
+
     /// Whether this map and `other` give one number to different OSDs.
     func hasAnother(_ osd: Int32, than other: OSDMap) -> Bool {
         exists(osd) && other.exists(osd) && osdUUIDs[Int(osd)] != other.osdUUIDs[Int(osd)]
@@ -50,7 +60,7 @@ extension OSDMap {
     }
 
     /// The last epoch in which an OSD has booted or activated a PG.
-    func lastActivity(of osd: Int32) -> UInt32 {
+    private func lastActivity(of osd: Int32) -> UInt32 {
         guard exists(osd) else { return 0 }
         return max(osdInfos[Int(osd)].upFrom, osdInfos[Int(osd)].upThru)
     }

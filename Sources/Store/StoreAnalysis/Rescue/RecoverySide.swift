@@ -1,5 +1,6 @@
 import CephEncoding
 import CephPlacement
+import CephTypes
 import MonitorStore
 
 /// Sources of one cluster that do not contradict each other. A source from before a split is on both of its sides.
@@ -9,8 +10,8 @@ package struct RecoverySide {
         let name: String
         let map: OSDMap?
         let cluster: CephUUID?
-        /// A store that has the predecessors of ``map``.
-        var source: StoreSource?
+        /// The stores that have ``map``, and so may have its predecessors.
+        var holders: [StoreSource] = []
         var entry: StoreRanking.Entry?
         var osds: [SeenMap] = []
 
@@ -19,8 +20,12 @@ package struct RecoverySide {
             if let entry, let theirs = other.entry { return !entry.isRival(of: theirs) }
             guard let map, let theirs = other.map else { return true }
             guard theirs.epoch <= map.epoch else { return other.agrees(with: self) }
+            let earlier = UInt64(theirs.epoch)
+            let stores = holders.filter { $0.value(of: .full(StorePrefix.osdMap, earlier)) != nil }
+            let unbroken = stores.filter { !$0.mayChangeHistory(after: earlier, until: UInt64(map.epoch)) }
+            guard stores.isEmpty || !unbroken.isEmpty else { return false }
             return map.continues(theirs) { epoch in
-                source.flatMap { OSDMapSource.fullMap(epoch, $0) }
+                unbroken.lazy.compactMap { OSDMapSource.fullMap(epoch, $0) }.first
             }
         }
     }
@@ -78,35 +83,35 @@ package struct RecoverySide {
 
     private static func members(of inputs: Rescue.Inputs) -> [Member] {
         let stores = StoreRanking(inputs.old).entries.map {
-            Member(
-                name: $0.source.name, map: $0.source.newestOSDMap, cluster: $0.profile.cluster,
-                source: $0.source,
-                entry: $0)
-        }
-        var osds: [Member] = []
-        for seen in inputs.seen.sorted(by: { ($1.map.epoch, $0.osd) < ($0.map.epoch, $1.osd) }) {
-            func isSame(_ map: OSDMap?) -> Bool {
-                map?.fsid == seen.map.fsid && map?.epoch == seen.map.epoch
-                    && map?.modified == seen.map.modified
-            }
-            if let known = osds.firstIndex(where: { isSame($0.map) }) {
-                osds[known].osds.append(seen)
-                continue
-            }
-            let source = (inputs.maps + inputs.old).first {
-                isSame(OSDMapSource.fullMap(UInt64(seen.map.epoch), $0))
-            }
-            // Two clusters have OSDs with the same numbers.
-            var name = "osd.\(seen.osd)@\(seen.map.fsid.description.prefix(8))"
-            // So may two histories.
-            if osds.contains(where: { $0.name == name }) { name += ".\(osds.count)" }
-            osds.append(
-                Member(name: name, map: seen.map, cluster: seen.map.fsid, source: source, osds: [seen]))
+            Member(name: $0.source.name, map: $0.source.newestOSDMap, cluster: $0.profile.cluster, entry: $0)
         }
         let collected = inputs.maps.map {
-            Member(name: $0.name, map: $0.newestOSDMap, cluster: $0.newestOSDMap?.fsid, source: $0)
+            Member(name: $0.name, map: $0.newestOSDMap, cluster: $0.newestOSDMap?.fsid)
         }
-        return stores + osds + collected
+        return (stores + groups(of: inputs.seen) + collected).map { member in
+            var member = member
+            guard let map = member.map else { return member }
+            member.holders = (inputs.old + inputs.maps).filter {
+                map.isSame(as: OSDMapSource.fullMap(UInt64(map.epoch), $0))
+            }
+            return member
+        }
+    }
+
+    /// A member for each map that is the newest of some OSDs.
+    private static func groups(of osds: [SeenMap]) -> [Member] {
+        var groups: [Member] = []
+        for seen in osds.sorted(by: { ($1.map.epoch, $0.osd) < ($0.map.epoch, $1.osd) }) {
+            if let known = groups.firstIndex(where: { seen.map.isSame(as: $0.map) }) {
+                groups[known].osds.append(seen)
+                continue
+            }
+            // Two clusters have OSDs with the same numbers, and so may two histories.
+            var name = "osd.\(seen.osd)@\(seen.map.fsid.description.prefix(8))"
+            if groups.contains(where: { $0.name == name }) { name += ".\(groups.count)" }
+            groups.append(Member(name: name, map: seen.map, cluster: seen.map.fsid, osds: [seen]))
+        }
+        return groups
     }
 }
 
@@ -155,7 +160,7 @@ extension Rescue.Inputs {
         leftOut = all.filter { source in !(foreign + old + maps).contains { $0 === source } }
         let chosen = mapSide.osds
         otherOSDs = seen.filter { other in
-            isOwn(other.map.fsid) && !chosen.contains { $0.map.modified == other.map.modified }
+            isOwn(other.map.fsid) && !chosen.contains { $0.map.isSame(as: other.map) }
         }
         seen = chosen
         try addNewestSeenMap()

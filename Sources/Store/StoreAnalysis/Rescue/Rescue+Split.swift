@@ -9,10 +9,9 @@ extension Rescue.Inputs {
         (leftOut + (borrowsOSDMap ? old : [])).compactMap(\.newestOSDMap) + otherOSDs.map(\.map)
     }
 
-    /// Whether any source has an osdmap that does not lead to the newest one of `maps`.
+    /// Whether a source on another side has an osdmap that is not one of `maps`.
     func isSplit(from maps: OSDMapSource) -> Bool {
-        !otherOSDs.isEmpty
-            || rivalMaps.contains { !maps.map.continues($0) { maps.map(UInt32(clamping: $0)) } }
+        !otherOSDs.isEmpty || rivalMaps.contains { !$0.isSame(as: maps.map($0.epoch)) }
     }
 
     /// Whether an OSD of `map` shares its number with another OSD, so that a key or a data directory may belong to either.
@@ -28,7 +27,7 @@ extension Rescue.Inputs {
             map.osdNumbers.filter { map.exists($0) && !map.state(of: $0).contains(.destroyed) }
         }
         let proven = seen.filter {
-            maps.map($0.map.epoch)?.modified == $0.map.modified && !isReused($0.osd, in: maps.map)
+            $0.map.isSame(as: maps.map($0.map.epoch)) && !isReused($0.osd, in: maps.map)
         }
         return Set(known).subtracting(proven.map(\.osd)).union(otherOSDs.map(\.osd))
     }
