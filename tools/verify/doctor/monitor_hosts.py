@@ -107,6 +107,9 @@ class Hosts:
         began = time.monotonic()
         output = self.on(name, "cd $LOCAL; status=0; PATH=/usr/bin:$PATH monctl doctor -f json || status=$?; printf '\\n%s' $status")
         text, status = output.rstrip().rsplit("\n", 1)
+        if status == "64":
+            require(not self.working_clients(name), "doctor finds no monitor in the configuration, but ceph works")
+            return {"client": "has no mon_host", "findings": []}
         report = json.loads(text)
         require(time.monotonic() - began <= 15, "doctor took more than 15 s")
         require(status in (("2", "3") if report["findings"] else ("0",)), f"the exit status {status} contradicts the report: {report}")
