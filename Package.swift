@@ -227,8 +227,7 @@ let package = Package(
             name: "ClusterRecovery",
             dependencies: [
                 "ByteText", "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement",
-                "CephTypes", "ClusterArchive", "Messenger", "Monitor", "MonitorStore", "StoreAnalysis",
-                "SystemSupport",
+                "ClusterArchive", "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport",
                 nio, nioPosix,
             ], path: "Sources/Operations/ClusterRecovery"),
         .target(

@@ -91,11 +91,9 @@ import Testing
         #expect(plan.status == 1 && plan.text.contains("osd.1: osdmap e18"), "\(plan.text)\(plan.errorText)")
     }
 
-    @Test
-    func `An OSD that may have changed sides does not join two histories, unless a monitor's store does`()
-        throws
-    {
-        let osds = [try makeOSD(0, epoch: 20), try makeOSD(1, epoch: 18)]
+    @Test func `An OSD that has changed sides does not join two histories`() throws {
+        let osds = [try makeOSD(0, epoch: 20), try makeRivalOSD(1)]
+        try Tool.run("\(osds[0])/maps", "set", "osdmap", "full_18", "in", "\(osds[1])/newest", "--no-undo")
         try Tool.run("\(osds[0])/maps", "rm", "osdmap", "19", "--no-undo")
         let words =
             ["\(directory.path)/ceph-a", "rescue", "--dry-run", "--members", "a=127.0.0.1", "--osd-maps"]
@@ -104,7 +102,18 @@ import Testing
         #expect(stopped.status == 1 && stopped.text.contains("keeps out: osd.0"), "\(stopped.text)")
         let plan = try staged.run(words + ["--side", "osd.1@062ada58"])
         #expect(plan.text.contains("epochs 1 to 18"), "\(plan.text)\(plan.errorText)")
-        #expect(try staged.run(words + ["--old", old]).status == 0)
+    }
+
+    @Test func `Full maps without incrementals are no split, and the newest is used`() throws {
+        try truncate(old, to: 12)
+        let osd = try makeOSD(0, epoch: 20)
+        for epoch in ["19", "20"] { try Tool.run("\(osd)/maps", "rm", "osdmap", epoch, "--no-undo") }
+        for (name, maps) in [("local", osd), ("collected", "\(osd)/maps")] {
+            let new = "\(directory.path)/\(name)"
+            let result = try run(new, "rescue", "--old", old, "--members", "a", "--osd-maps", maps)
+            #expect(result.status == 0, "\(result.text)\(result.errorText)")
+            #expect(try epoch(new) == "20", "\(result.text)")
+        }
     }
 
     @Test func `OSDs of two histories on one host keep their own epochs`() throws {

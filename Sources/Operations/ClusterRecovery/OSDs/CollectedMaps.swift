@@ -1,5 +1,4 @@
 import CephPlacement
-import CephTypes
 import MonitorStore
 import StoreAnalysis
 import SystemSupport
@@ -58,11 +57,7 @@ struct CollectedMaps {
         guard let store = try? SnapshotStore(path: MonitorDirectory(path: path).database) else {
             return false
         }
-        guard let newest = StoreProfile(store).osdMap, newest.continues(map, in: store) else { return false }
-        // A missing incremental can mean that the store's first OSD has changed sides there.
-        return (map.epoch..<newest.epoch).allSatisfy { epoch in
-            (try? store.value(of: StoreKey(StorePrefix.osdMap, "\(UInt64(epoch) + 1)"))) != nil
-        }
+        return StoreProfile(store).osdMap?.continues(map, in: store) == true
     }
 
     private mutating func note(_ error: any Error, of osd: OSDDirectory) {

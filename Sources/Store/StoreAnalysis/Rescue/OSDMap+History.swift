@@ -26,10 +26,12 @@ extension StoreSource {
         return names.compactMap { $0.type == .osd ? Int32($0.id) : nil }
     }
 
-    /// Whether the maps between two epochs may belong to different histories. An OSD that changes sides keeps its earlier
-    /// maps. It cannot apply the other side's next incremental, and stores only the full map of that epoch.
-    func mayChangeHistory(after first: UInt64, until last: UInt64) -> Bool {
-        isCollected && osdMapsWithoutIncremental.contains { $0 > first && $0 <= last }
+    /// The epochs at which the OSD that these maps were collected from has changed sides.
+    func findChangesOfSide() -> [UInt64] {
+        guard isCollected else { return [] }
+        let epochs = Set(keys(of: StorePrefix.osdMap).compactMap(fullNumber)).subtracting(
+            versions(of: StorePrefix.osdMap))
+        return epochs.filter { epoch in OSDMap.goesBackwards(at: epoch) { OSDMapSource.fullMap($0, self) } }
     }
 }
 
@@ -68,8 +70,23 @@ extension OSDMap {
     /// Whether `seen` is this map or one of its predecessors.
     /// - Parameter store: the store that has this map.
     package func continues(_ seen: OSDMap, in store: any KeyValueReader) -> Bool {
-        continues(seen) { epoch in
+        func stored(_ epoch: UInt64) -> OSDMap? {
             try? store.value(of: .full(StorePrefix.osdMap, epoch)).map { try OSDMap.decode(from: $0) }
         }
+        guard continues(seen, stored: stored) else { return false }
+        guard stored(UInt64(seen.epoch)) != nil else { return true }
+        return !(seen.epoch..<epoch).lazy.map { UInt64($0) + 1 }.contains { next in
+            (try? store.value(of: StoreKey(StorePrefix.osdMap, "\(next)"))) == nil
+                && Self.goesBackwards(at: next, stored)
+        }
+    }
+
+    /// Whether an epoch that has no incremental contradicts the one before it.
+    ///
+    /// An OSD that changes sides keeps its earlier maps. It cannot apply the other side's next incremental, and stores only the
+    /// full map. A missing incremental alone proves nothing, because upgrades cause the same CRC mismatch.
+    fileprivate static func goesBackwards(at epoch: UInt64, _ stored: (UInt64) -> OSDMap?) -> Bool {
+        guard let map = stored(epoch), let previous = stored(epoch &- 1) else { return false }
+        return !map.continues(previous) { _ in nil }
     }
 }

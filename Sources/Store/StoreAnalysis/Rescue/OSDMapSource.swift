@@ -57,7 +57,7 @@ struct OSDMapSource {
 
     static func findNewestMap(in source: StoreSource) -> OSDMap? {
         for epoch in source.keys(of: StorePrefix.osdMap).compactMap(fullNumber).sorted(by: >)
-        where hasIntact(epoch, source) {
+        where source.isCollected || hasIntact(epoch, source) {
             if let map = fullMap(epoch, source) { return map }
         }
         return nil
@@ -72,7 +72,7 @@ struct OSDMapSource {
     }
 
     /// A monitor needs the full map and its incremental.
-    private static func hasIntact(_ epoch: UInt64, _ source: StoreSource) -> Bool {
+    static func hasIntact(_ epoch: UInt64, _ source: StoreSource) -> Bool {
         guard source.isCorrupt else {
             return source.value(of: .full(StorePrefix.osdMap, epoch)) != nil
                 && source.value(of: StoreKey(StorePrefix.osdMap, "\(epoch)")) != nil

@@ -22,7 +22,7 @@ package struct RecoverySide {
             guard theirs.epoch <= map.epoch else { return other.agrees(with: self) }
             let earlier = UInt64(theirs.epoch)
             let stores = holders.filter { $0.value(of: .full(StorePrefix.osdMap, earlier)) != nil }
-            let unbroken = stores.filter { !$0.mayChangeHistory(after: earlier, until: UInt64(map.epoch)) }
+            let unbroken = stores.filter { !$0.changesOfSide.contains { $0 > earlier && $0 <= map.epoch } }
             guard stores.isEmpty || !unbroken.isEmpty else { return false }
             return map.continues(theirs) { epoch in
                 unbroken.lazy.compactMap { OSDMapSource.fullMap(epoch, $0) }.first
@@ -167,14 +167,15 @@ extension Rescue.Inputs {
         return foreign
     }
 
-    /// Adds the newest map of an OSD whose other maps are in no store. Older `gather` files have only one history per host.
+    /// Adds the OSDs' newest map with an incremental, if no store has one. An OSD may have received only the full map.
     private mutating func addNewestSeenMap() throws {
-        let stored = (oldWithOSDMap + maps).compactMap(\.newestOSDMap?.epoch).max() ?? 0
-        guard let newest = seen.max(by: { $0.map.epoch < $1.map.epoch }), newest.map.epoch > stored else {
-            return
-        }
+        let stores = oldWithOSDMap + maps
+        let known = seen.map(\.map) + stores.compactMap(\.newestOSDMap)
+        guard let newest = known.max(by: { $0.epoch < $1.epoch }),
+            !stores.contains(where: { OSDMapSource.hasIntact(UInt64(newest.epoch), $0) })
+        else { return }
         let store = MemoryStore()
-        try store.apply(newest.map.standaloneEpoch)
-        maps.append(try StoreSource(name: "osd.\(newest.osd)", store))
+        try store.apply(newest.standaloneEpoch)
+        maps.append(try StoreSource(name: "the OSDs' newest map", store))
     }
 }

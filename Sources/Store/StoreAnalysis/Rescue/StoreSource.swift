@@ -16,9 +16,7 @@ package final class StoreSource {
     package private(set) var isCollected = false
     /// The newest osdmap that is intact.
     private(set) lazy var newestOSDMap = OSDMapSource.findNewestMap(in: self)
-    /// The epochs of which the store has only the full osdmap.
-    private(set) lazy var osdMapsWithoutIncremental = Set(keys(of: StorePrefix.osdMap).compactMap(fullNumber))
-        .subtracting(versions(of: StorePrefix.osdMap))
+    private(set) lazy var changesOfSide = findChangesOfSide()
     private let reader: any KeyValueReader
     /// The readable keys, in database order.
     private var keysByPrefix: [String: [String]] = [:]
