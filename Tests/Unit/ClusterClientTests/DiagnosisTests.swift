@@ -390,7 +390,7 @@ final class DiagnosisTests {
     }
 
     @Test(arguments: [
-        #","rank":2,"reports":[{"rank":2,"peer_scores":[{"peer_rank":0,"peer_alive":false},{"peer_rank":1,"peer_alive":true}]}]"#,
+        #","rank":2,"epoch":17,"version":2,"reports":[{"rank":2,"peer_scores":[{"peer_rank":0,"peer_alive":false},{"peer_rank":1,"peer_alive":true}]}]"#,
         #","diagnosis":{"time":"1970-01-01T01:00:10.750000+0100","release":"tentacle","sync_seconds":0,"unreached":["a"]}"#,
     ])
     func `a broken path is named by both of its ends`(report: String) {

@@ -47,9 +47,11 @@ struct MonitorReport: Sendable {
         struct Operation: Decodable { let initiatedAt: String, age: Double }
         let monStatus: MonitorStatus?
         let diagnosis: Diagnosis?
-        let release: String?, version: String?
         let ops: [Operation]?
     }
+
+    /// The reply to `version`. It has its own type because the scores have a `version` too, which is a number.
+    private struct Version: Decodable { let release: String?, version: String? }
 
     /// The reply to `connection scores dump`, as of 17.2.
     private struct Scores: Decodable {
@@ -82,8 +84,9 @@ struct MonitorReport: Sendable {
         guard let reply = try? JSONDecoder.forReplies.decode(Reply.self, from: json) else { return }
         status = status ?? reply.monStatus
         guard isAuthenticated else { return }
-        release = release ?? (reply.diagnosis?.release ?? reply.release).flatMap { CephRelease(name: $0) }
-        cephVersion = cephVersion ?? reply.version
+        let version = try? JSONDecoder.forReplies.decode(Version.self, from: json)
+        release = release ?? (reply.diagnosis?.release ?? version?.release).flatMap { CephRelease(name: $0) }
+        cephVersion = cephVersion ?? version?.version
         if let own = reply.diagnosis {
             hasDiagnosis = true
             build = own.build
