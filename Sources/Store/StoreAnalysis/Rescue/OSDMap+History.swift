@@ -51,20 +51,7 @@ extension OSDMap {
         if seen.epoch == epoch { return seen.modified == modified }
         guard seen.epoch < epoch else { return false }
         if let same = stored(UInt64(seen.epoch)) { return same.modified == seen.modified }
-        // The store has trimmed that epoch, so the best evidence is that nothing has gone backwards.
-        let keepsPools = seen.pools.allSatisfy { number, pool in
-            pools[number].map { $0.createTime == pool.createTime } ?? true
-        }
-        let keepsActivity = seen.osdNumbers.allSatisfy { osd in
-            !exists(osd) || hasAnother(osd, than: seen) || seen.lastActivity(of: osd) <= lastActivity(of: osd)
-        }
-        return seen.poolMax <= poolMax && seen.modified <= modified && keepsPools && keepsActivity
-    }
-
-    /// The last epoch in which an OSD has booted or activated a PG.
-    private func lastActivity(of osd: Int32) -> UInt32 {
-        guard exists(osd) else { return 0 }
-        return max(osdInfos[Int(osd)].upFrom, osdInfos[Int(osd)].upThru)
+        return mayDescend(from: seen)
     }
 
     /// Whether `seen` is this map or one of its predecessors.
@@ -84,9 +71,9 @@ extension OSDMap {
     /// Whether an epoch that has no incremental contradicts the one before it.
     ///
     /// An OSD that changes sides keeps its earlier maps. It cannot apply the other side's next incremental, and stores only the
-    /// full map. A missing incremental alone proves nothing, because upgrades cause the same CRC mismatch.
+    /// full map. A missing incremental alone proves nothing: an OSD also gets full maps when it boots, and in upgrades.
     fileprivate static func goesBackwards(at epoch: UInt64, _ stored: (UInt64) -> OSDMap?) -> Bool {
         guard let map = stored(epoch), let previous = stored(epoch &- 1) else { return false }
-        return !map.continues(previous) { _ in nil }
+        return !map.mayDescend(from: previous)
     }
 }

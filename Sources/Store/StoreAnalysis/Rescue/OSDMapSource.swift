@@ -31,14 +31,12 @@ struct OSDMapSource {
         var epochs: [(epoch: UInt64, source: StoreSource)] = []
         var epoch = UInt64(map.epoch)
         while epoch > 0 {
-            let next = epochs.last
-            // Use one store for as long as possible. When switching to another, its maps must lead to the
-            // following ones.
-            let source =
-                next.flatMap { hasIntact(epoch, $0.source) ? $0.source : nil }
-                ?? sources.first { source in
-                    hasIntact(epoch, source) && (next.map { leads(epoch, source, to: $0.source) } ?? true)
-                }
+            let next = epochs.last?.source
+            let candidates = ([next].compactMap(\.self) + sources).lazy.filter { source in
+                hasFullMap(epoch, source) && (next.map { leads(epoch, source, to: $0) } ?? true)
+            }
+            // An incremental proves which map comes before it. Otherwise, one store is used for as long as possible.
+            let source = candidates.first { hasIncremental(epoch, $0) } ?? candidates.first
             guard let source else { break }
             epochs.append((epoch, source))
             epoch -= 1
@@ -46,21 +44,19 @@ struct OSDMapSource {
         return epochs
     }
 
-    /// Whether applying the next store's incremental to this store's map yields the next store's map.
+    /// Whether a store's map of an epoch is the one before the next store's map of the next epoch.
     private static func leads(_ epoch: UInt64, _ source: StoreSource, to next: StoreSource) -> Bool {
-        guard let map = fullMap(epoch, source),
-            let change = next.record(
-                StoreKey(StorePrefix.osdMap, "\(epoch + 1)"), as: OSDMap.Incremental.self)
-        else { return false }
-        return OSDMapRebuild.apply(change, to: map) != nil
+        if source === next, hasIncremental(epoch + 1, next) { return true }
+        guard let map = fullMap(epoch, source) else { return false }
+        if let change = incremental(epoch + 1, next), change.fullMap.readableBytes == 0 {
+            return OSDMapRebuild.apply(change, to: map) != nil
+        }
+        return fullMap(epoch + 1, next)?.mayDescend(from: map) == true
     }
 
     static func findNewestMap(in source: StoreSource) -> OSDMap? {
-        for epoch in source.keys(of: StorePrefix.osdMap).compactMap(fullNumber).sorted(by: >)
-        where source.isCollected || hasIntact(epoch, source) {
-            if let map = fullMap(epoch, source) { return map }
-        }
-        return nil
+        let epochs = source.keys(of: StorePrefix.osdMap).compactMap(fullNumber).sorted(by: >)
+        return epochs.lazy.compactMap { fullMap($0, source) }.first
     }
 
     static func fullMap(_ epoch: UInt64, _ source: StoreSource) -> OSDMap? {
@@ -71,17 +67,20 @@ struct OSDMapSource {
         return map
     }
 
-    /// A monitor needs the full map and its incremental.
-    static func hasIntact(_ epoch: UInt64, _ source: StoreSource) -> Bool {
-        guard source.isCorrupt else {
-            return source.value(of: .full(StorePrefix.osdMap, epoch)) != nil
-                && source.value(of: StoreKey(StorePrefix.osdMap, "\(epoch)")) != nil
-        }
-        return fullMap(epoch, source) != nil
-            && source.record(StoreKey(StorePrefix.osdMap, "\(epoch)"), as: OSDMap.Incremental.self).map {
-                $0.verifiedCRC != false
-            }
-                ?? false
+    private static func incremental(_ epoch: UInt64, _ source: StoreSource) -> OSDMap.Incremental? {
+        let change = source.record(StoreKey(StorePrefix.osdMap, "\(epoch)"), as: OSDMap.Incremental.self)
+        return change?.verifiedCRC == false ? nil : change
+    }
+
+    private static func hasFullMap(_ epoch: UInt64, _ source: StoreSource) -> Bool {
+        source.isCorrupt
+            ? fullMap(epoch, source) != nil : source.value(of: .full(StorePrefix.osdMap, epoch)) != nil
+    }
+
+    private static func hasIncremental(_ epoch: UInt64, _ source: StoreSource) -> Bool {
+        source.isCorrupt
+            ? incremental(epoch, source) != nil
+            : source.value(of: StoreKey(StorePrefix.osdMap, "\(epoch)")) != nil
     }
 
     /// The map of an earlier epoch.
@@ -91,8 +90,14 @@ struct OSDMapSource {
         return epochs.indices.contains(index) ? Self.fullMap(UInt64(epoch), epochs[index].source) : nil
     }
 
+    /// Writes every epoch, also those without an incremental. An OSD that skips epochs does not learn that other OSDs have
+    /// accepted writes in them, and serves old data.
     func write(apply: (StoreTransaction) throws -> Void) throws {
         for (epoch, source) in epochs.reversed() {
+            if !Self.hasIncremental(epoch, source), let map = Self.fullMap(epoch, source) {
+                try apply(map.standaloneEpoch)
+                continue
+            }
             var transaction = StoreTransaction()
             for key in ["\(epoch)", StoreKeyName.full(epoch)] {
                 guard let value = source.value(of: StoreKey(StorePrefix.osdMap, key)) else { continue }
@@ -109,7 +114,7 @@ struct OSDMapSource {
 }
 
 extension OSDMap {
-    /// An epoch that does not depend on earlier ones. OSDs with older maps skip to it.
+    /// An epoch whose incremental contains the full map, and so does not depend on earlier ones.
     package var standaloneEpoch: StoreTransaction {
         let features = encodingFeatures
         let (full, crc) = encodedWithCRC(features: features)

@@ -167,13 +167,12 @@ extension Rescue.Inputs {
         return foreign
     }
 
-    /// Adds the OSDs' newest map with an incremental, if no store has one. An OSD may have received only the full map.
+    /// Adds the newest map of an OSD whose other maps are in no store. Older `gather` files have only one history per host.
     private mutating func addNewestSeenMap() throws {
-        let stores = oldWithOSDMap + maps
-        let known = seen.map(\.map) + stores.compactMap(\.newestOSDMap)
-        guard let newest = known.max(by: { $0.epoch < $1.epoch }),
-            !stores.contains(where: { OSDMapSource.hasIntact(UInt64(newest.epoch), $0) })
-        else { return }
+        let stored = (oldWithOSDMap + maps).compactMap(\.newestOSDMap?.epoch).max() ?? 0
+        guard let newest = seen.map(\.map).max(by: { $0.epoch < $1.epoch }), newest.epoch > stored else {
+            return
+        }
         let store = MemoryStore()
         try store.apply(newest.standaloneEpoch)
         maps.append(try StoreSource(name: "the OSDs' newest map", store))

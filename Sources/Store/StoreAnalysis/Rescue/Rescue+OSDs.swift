@@ -54,6 +54,22 @@ extension Rescue {
         return LastHolders(osdMap, absent: Set(absent), earlier: osdMaps.map)
     }
 
+    /// Reports the OSDs whose next epoch is in no source. Monitors trim epochs only when all PGs are clean, but a recovery may
+    /// have lost epochs in which other OSDs accepted writes.
+    var skippedEpochs: [RescueLoss] {
+        let behind = inputs.seen.filter { UInt64($0.map.epoch) + 1 < osdMaps.first }.map(\.osd)
+        let osds = Set(behind).subtracting(keptOutOSDs).filter(osdMap.exists).sorted()
+        guard !osds.isEmpty else { return [] }
+        return [
+            RescueLoss(
+                what:
+                    "the osdmaps before e\(osdMaps.first), which \(Self.names(of: osds)) would need to catch up",
+                meaning:
+                    "an OSD that skips epochs can miss that its objects have changed, and serve old data. "
+                    + "Start the named OSDs only when all others are up")
+        ]
+    }
+
     /// The OSDs whose disks are encrypted, by their UUIDs: each has a lockbox entity for fetching its disk key.
     var encryptedOSDs: Set<String> {
         let lists = inputs.old.compactMap { RescuedAuth.newest(in: $0)?.state.keys.secrets.keys }.joined()

@@ -102,5 +102,5 @@ extension Rescue {
         return up.isEmpty ? [] : ["ceph osd down \(up.joined(separator: " "))"]
     }
 
-    private static func names(of osds: [Int32]) -> String { osds.map { "osd.\($0)" }.joined(separator: ", ") }
+    static func names(of osds: [Int32]) -> String { osds.map { "osd.\($0)" }.joined(separator: ", ") }
 }
