@@ -1,13 +1,13 @@
+import CephCommon
 import CephEncoding
 import CephPlacement
-import CephTypes
 import MonitorStore
 import TestSupport
 import Testing
 
 @testable import StoreAnalysis
 
-/// The epochs of a new store, if OSDs have received some of them only as full maps.
+/// The epochs of a new store, if the sources lack some incrementals or full maps.
 @Suite struct OSDMapChainTests {
     private let store: StoreSource
     private let newest: OSDMap
@@ -21,11 +21,10 @@ import Testing
 
     /// The fixture's maps as they are collected from an OSD.
     /// - Parameter stray: a map of another history, which replaces that of its epoch.
-    private func collected(withoutIncrementals missing: [UInt32], stray: OSDMap? = nil) throws -> StoreSource
-    {
+    private func collected(without missing: [String], stray: OSDMap? = nil) throws -> StoreSource {
         let maps = MemoryStore()
         var transaction = StoreTransaction()
-        for name in store.keys(of: StorePrefix.osdMap) where !missing.contains(where: { "\($0)" == name }) {
+        for name in store.keys(of: StorePrefix.osdMap) where !missing.contains(name) {
             let value = try #require(store.value(of: StoreKey(StorePrefix.osdMap, name)))
             transaction.put(StorePrefix.osdMap, name, value)
         }
@@ -44,7 +43,7 @@ import Testing
     }
 
     @Test func `an epoch without an incremental is kept, and so are the earlier epochs`() throws {
-        let maps = try #require(OSDMapSource([collected(withoutIncrementals: [11, 12, newest.epoch])]))
+        let maps = try #require(OSDMapSource([collected(without: ["11", "12", "20"])]))
         let written = MemoryStore()
         try maps.write { try written.apply($0) }
         let new = try StoreSource(name: "new", written)
@@ -59,20 +58,52 @@ import Testing
         }
     }
 
-    @Test func `the plan names an OSD that would skip epochs`() throws {
+    @Test func `pruned full maps are rebuilt from the incrementals`() throws {
+        let pruned = try collected(without: ["full_1", "full_11", "full_12", "full_14"])
+        let written = MemoryStore()
+        try #require(OSDMapSource([pruned])).write { try written.apply($0) }
+        #expect(try StoreSource(name: "new", written).version(.firstCommitted(StorePrefix.osdMap)) == 2)
+        for epoch in 2...UInt64(newest.epoch) {
+            let key = StoreKey.full(StorePrefix.osdMap, epoch)
+            #expect(written.value(of: key) == store.value(of: key))
+        }
+    }
+
+    /// A recovery from the newest map alone, in which osd.1 and osd.2 have been down since e15. Only osd.1 is read.
+    private func rescueWithOSDsDown(isTrimmed: Bool) throws -> Rescue {
+        var map = newest
+        for osd in 1...2 {
+            map.osdStates[osd].remove(.up)
+            map.osdInfos[osd].upFrom = 12
+            map.osdInfos[osd].downAt = 15
+        }
+        var content = map.standaloneEpoch
+        if isTrimmed { content.put(.firstCommitted(StorePrefix.osdMap), version: 1) }
         let maps = MemoryStore()
-        try maps.apply(newest.standaloneEpoch)
-        let old = try #require(OSDMapSource.fullMap(UInt64(previous.epoch) - 1, store))
+        try maps.apply(content)
         var inputs = Rescue.Inputs()
         inputs.maps = [try StoreSource(name: "maps", maps)]
-        inputs.seen = [newest, previous, old].enumerated().map { SeenMap(osd: Int32($0), map: $1) }
+        inputs.seen = [
+            SeenMap(osd: 0, map: map), SeenMap(osd: 1, map: try #require(OSDMapSource.fullMap(14, store))),
+        ]
         inputs.members = [("a", "10.0.0.1")]
-        let losses = try Rescue(inputs).losses.map(\.what)
-        #expect(losses.contains("the osdmaps before e20, which osd.2 would need to catch up"))
+        return try Rescue(inputs)
+    }
+
+    @Test func `an OSD that would skip lost epochs is kept out, and the plan reports no split`() throws {
+        let rescue = try rescueWithOSDsDown(isTrimmed: false)
+        #expect(rescue.keptOutOSDs == [1, 2])
+        #expect(rescue.unreadOSDs == [])
+        #expect(rescue.losses.contains { $0.meaning.hasPrefix("osd.1, osd.2 went down before that epoch") })
+        #expect(!rescue.losses.contains { $0.what.contains("other side") })
+    }
+
+    @Test func `an OSD may skip the epochs that the monitors have trimmed`() throws {
+        #expect(try rescueWithOSDsDown(isTrimmed: true).keptOutOSDs == [])
     }
 
     @Test func `the epochs from before a change of sides are left out`() throws {
-        let maps = try collected(withoutIncrementals: [newest.epoch], stray: strayWithSnapshot())
+        let maps = try collected(without: ["20"], stray: strayWithSnapshot())
         #expect(maps.changesOfSide == [UInt64(newest.epoch)])
         #expect(OSDMapSource([maps])?.first == UInt64(newest.epoch))
     }
@@ -88,7 +119,7 @@ import Testing
     @Test func `an incremental of another store decides which epoch comes before a gap`() throws {
         var stray = previous
         stray.modified = newest.modified
-        let maps = try collected(withoutIncrementals: [newest.epoch], stray: stray)
+        let maps = try collected(without: ["20"], stray: stray)
         #expect(OSDMapSource([maps, store])?.map(previous.epoch)?.modified == previous.modified)
     }
 
@@ -117,12 +148,6 @@ import Testing
         later.pools[pool]?.snapSeq = 9
         later.pools[pool]?.lastChange = later.epoch
         #expect(!later.continues(stray) { _ in nil })
-    }
-
-    @Test func `the list of what a side has names snapshots`() throws {
-        let stray = StoreInventory(nil, map: try strayWithSnapshot())
-        let items = stray.items(notIn: StoreInventory(nil, map: previous))
-        #expect(items.count == 1 && items[0].contains("newer snapshots of pool"))
     }
 
     @Test(arguments: ["pacific-rich", "reef-rich", "tentacle-rich"])

@@ -27,7 +27,7 @@ extension RescuePlan {
             try output.line(
                 "WARNING: the maps of \(names.joined(separator: ", ")) were not read. "
                     + "\(unread.count == 1 ? "This OSD" : "These OSDs") may have other maps than \(newest). "
-                    + (rescue.keptOutOSDs.isEmpty
+                    + (rescue.splitOSDs.isEmpty
                         ? "Any pool that this map lacks will be DELETED"
                         : "The history has split, so every unread OSD will be KEPT OUT of the cluster. If you collect maps by hand, use a directory for each OSD")
             )

@@ -8,12 +8,10 @@ import NIOCore
 
 /// The things that operators have created in a cluster, by which they can choose between two histories.
 package struct StoreInventory {
-    package static let scope = "pools, snapshots, OSDs, file systems, cephx keys, config-keys and options"
+    package static let scope = "pools, OSDs, file systems, cephx keys, config-keys and options"
 
     /// Each thing's description, and bytes that identify its state. The bytes may be secret.
     private var items: [String: ByteBuffer] = [:]
-    /// The highest snapshot id of each pool, by the pool's name.
-    private var snapshotIDs: [String: UInt64] = [:]
 
     /// - Parameter map: replaces the store's osdmap.
     package init(_ source: StoreSource?, map: OSDMap? = nil) {
@@ -25,10 +23,7 @@ package struct StoreInventory {
     }
 
     init(_ map: OSDMap, _ fsMap: FSMap, _ auth: AuthFull, configKeys: [(key: String, value: ByteBuffer)]) {
-        for (id, name) in map.poolNames {
-            items["pool \(name)"] = CephEncoder.encode(id)
-            snapshotIDs[name] = map.pools[id]?.snapSeq
-        }
+        for (id, name) in map.poolNames { items["pool \(name)"] = CephEncoder.encode(id) }
         for (osd, uuid) in zip(map.osdNumbers, map.osdUUIDs) where map.exists(osd) {
             items["osd.\(osd)"] = CephEncoder.encode(uuid)
         }
@@ -67,8 +62,7 @@ package struct StoreInventory {
         let names = items.filter { other.items[$0.key] != $0.value }.keys.sorted { left, right in
             (Self.priority(of: left), left) < (Self.priority(of: right), right)
         }
-        let pools = snapshotIDs.filter { $0.value > other.snapshotIDs[$0.key] ?? .max }.keys.sorted()
-        return pools.map { "newer snapshots of pool \($0)" } + names.filter { other.items[$0] == nil }
+        return names.filter { other.items[$0] == nil }
             + names.filter { other.items[$0] != nil }.map { "another \($0)" }
     }
 }

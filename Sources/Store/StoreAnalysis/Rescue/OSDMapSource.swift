@@ -12,9 +12,13 @@ struct OSDMapSource {
     let map: OSDMap
     /// Epochs without a gap, the newest first, and the store that each comes from.
     private let epochs: [(epoch: UInt64, source: StoreSource)]
+    /// The epoch up to which the cluster's monitors are known to have trimmed their maps.
+    private let trimmedUpTo: UInt64
 
     var first: UInt64 { epochs.last?.epoch ?? last }
     var last: UInt64 { UInt64(map.epoch) }
+    /// Whether the monitors may still have had epochs before ``first``.
+    var lacksEarlierEpochs: Bool { first > trimmedUpTo }
 
     /// Nil if no store has an intact full map.
     init?(_ sources: [StoreSource]) {
@@ -23,6 +27,14 @@ struct OSDMapSource {
         (newest, map) = best
         let same = found.filter { $0.1.fsid == best.1.fsid }.map(\.0)
         epochs = Self.epochs(endingWith: best.1, of: [best.0] + same)
+        trimmedUpTo = same.map(Self.firstCommitted).max() ?? 0
+    }
+
+    private static func firstCommitted(in source: StoreSource) -> UInt64 {
+        guard let first = source.version(.firstCommitted(StorePrefix.osdMap)) else { return 0 }
+        guard source.isCollected else { return first }
+        // ceph-objectstore-tool writes 1, whatever the OSD's oldest map is.
+        return source.keys(of: StorePrefix.osdMap).compactMap(fullNumber).min() ?? 0
     }
 
     private static func epochs(
@@ -32,15 +44,20 @@ struct OSDMapSource {
         var epoch = UInt64(map.epoch)
         while epoch > 0 {
             let next = epochs.last?.source
-            let candidates = ([next].compactMap(\.self) + sources).lazy.filter { source in
-                hasFullMap(epoch, source) && (next.map { leads(epoch, source, to: $0) } ?? true)
+            // An incremental proves which map comes before it, and rebuilds a full map that is pruned or corrupt.
+            func find(_ has: (StoreSource) -> Bool) -> StoreSource? {
+                ([next].compactMap(\.self) + sources).first { source in
+                    has(source) && (next.map { leads(epoch, source, to: $0) } ?? true)
+                }
             }
-            // An incremental proves which map comes before it. Otherwise, one store is used for as long as possible.
-            let source = candidates.first { hasIncremental(epoch, $0) } ?? candidates.first
+            let source =
+                find { hasFullMap(epoch, $0) && hasIncremental(epoch, $0) }
+                ?? find { hasFullMap(epoch, $0) } ?? find { hasIncremental(epoch, $0) }
             guard let source else { break }
             epochs.append((epoch, source))
             epoch -= 1
         }
+        while let oldest = epochs.last, !hasFullMap(oldest.epoch, oldest.source) { epochs.removeLast() }
         return epochs
     }
 
@@ -83,7 +100,7 @@ struct OSDMapSource {
             : source.value(of: StoreKey(StorePrefix.osdMap, "\(epoch)")) != nil
     }
 
-    /// The map of an earlier epoch.
+    /// The map of an earlier epoch; nil if no store has it as a full map.
     func map(_ epoch: UInt32) -> OSDMap? {
         guard let newest = epochs.first?.epoch, UInt64(epoch) <= newest else { return nil }
         let index = Int(newest - UInt64(epoch))
@@ -93,16 +110,20 @@ struct OSDMapSource {
     /// Writes every epoch, also those without an incremental. An OSD that skips epochs does not learn that other OSDs have
     /// accepted writes in them, and serves old data.
     func write(apply: (StoreTransaction) throws -> Void) throws {
+        var previous = ByteBuffer()
         for (epoch, source) in epochs.reversed() {
-            if !Self.hasIncremental(epoch, source), let map = Self.fullMap(epoch, source) {
-                try apply(map.standaloneEpoch)
+            let change = StoreKey(StorePrefix.osdMap, "\(epoch)")
+            let stored = source.value(of: .full(StorePrefix.osdMap, epoch))
+            let isIntact = Self.hasFullMap(epoch, source)
+            let full = try (isIntact ? stored : nil) ?? Self.rebuild(epoch, source, from: previous)
+            previous = full
+            guard Self.hasIncremental(epoch, source), let incremental = source.value(of: change) else {
+                try apply(OSDMap.decode(from: full).standaloneEpoch)
                 continue
             }
             var transaction = StoreTransaction()
-            for key in ["\(epoch)", StoreKeyName.full(epoch)] {
-                guard let value = source.value(of: StoreKey(StorePrefix.osdMap, key)) else { continue }
-                transaction.put(StorePrefix.osdMap, key, value)
-            }
+            transaction.put(change, incremental)
+            transaction.put(.full(StorePrefix.osdMap, epoch), full)
             try apply(transaction)
         }
         var counters = StoreTransaction()
@@ -110,6 +131,19 @@ struct OSDMapSource {
         counters.put(.lastCommitted(StorePrefix.osdMap), version: last)
         counters.put(.fullLatest(StorePrefix.osdMap), version: last)
         try apply(counters)
+    }
+
+    /// Makes a full map from the previous one, as a monitor does for a pruned epoch.
+    private static func rebuild(_ epoch: UInt64, _ source: StoreSource, from previous: ByteBuffer) throws
+        -> ByteBuffer
+    {
+        guard let change = incremental(epoch, source) else {
+            throw Rescue.Failure(
+                description: "osdmap e\(epoch) of \(source.name) is corrupt; run 'check' on that store")
+        }
+        var map = try OSDMap.decode(from: previous)
+        try map.apply(change)
+        return map.encodedWithCRC(features: change.encodeFeatures).bytes
     }
 }
 

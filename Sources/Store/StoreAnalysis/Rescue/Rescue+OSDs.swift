@@ -9,14 +9,14 @@ extension Rescue {
     /// The OSDs of the new osdmap whose maps are among the inputs. After a split, each must have shown its own newest map.
     private var readOSDs: Set<Int32> {
         let seen = (inputs.seen + inputs.otherOSDs).filter { !osdMap.hasAnother($0.osd, than: $0.map) }
-        let collected = keptOutOSDs.isEmpty ? inputs.collected.flatMap(\.collectedOSDs) : []
+        let collected = splitOSDs.isEmpty ? inputs.collected.flatMap(\.collectedOSDs) : []
         return Set(seen.map(\.osd) + collected)
     }
 
     /// OSDs whose own maps are not among the inputs, and that may have seen pools that this store does not know. In a single
     /// history, these are the OSDs that are up. After a split, any OSD may have followed the other side for a while.
     package var unreadOSDs: [Int32] {
-        Set(osdMap.osdNumbers.filter(osdMap.isUp) + keptOutOSDs).subtracting(readOSDs).sorted()
+        Set(osdMap.osdNumbers.filter(osdMap.isUp) + splitOSDs).subtracting(readOSDs).sorted()
     }
 
     /// The hosts of ``unreadOSDs``, as far as old stores record them.
@@ -52,22 +52,6 @@ extension Rescue {
         let present = read.subtracting(keptOutOSDs)
         let absent = osdMap.osdNumbers.filter { osdMap.exists($0) && !present.contains($0) }
         return LastHolders(osdMap, absent: Set(absent), earlier: osdMaps.map)
-    }
-
-    /// Reports the OSDs whose next epoch is in no source. Monitors trim epochs only when all PGs are clean, but a recovery may
-    /// have lost epochs in which other OSDs accepted writes.
-    var skippedEpochs: [RescueLoss] {
-        let behind = inputs.seen.filter { UInt64($0.map.epoch) + 1 < osdMaps.first }.map(\.osd)
-        let osds = Set(behind).subtracting(keptOutOSDs).filter(osdMap.exists).sorted()
-        guard !osds.isEmpty else { return [] }
-        return [
-            RescueLoss(
-                what:
-                    "the osdmaps before e\(osdMaps.first), which \(Self.names(of: osds)) would need to catch up",
-                meaning:
-                    "an OSD that skips epochs can miss that its objects have changed, and serve old data. "
-                    + "Start the named OSDs only when all others are up")
-        ]
     }
 
     /// The OSDs whose disks are encrypted, by their UUIDs: each has a lockbox entity for fetching its disk key.

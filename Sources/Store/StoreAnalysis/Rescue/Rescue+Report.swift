@@ -42,7 +42,7 @@ extension Rescue {
 
     /// The losses, most serious first.
     package var losses: [RescueLoss] {
-        lostMaps + unseenMaps + missingPGs + splitLosses + skippedEpochs + lockedDisks + corruptConfiguration
+        lostMaps + unseenMaps + missingPGs + splitLosses + lostEpochs + lockedDisks + corruptConfiguration
             + corruptServices
             + missingConfiguration
             + filesystems.losses + missingKeys + differingKeys + passedOver + staleParts + unusedSources

@@ -21,7 +21,7 @@ extension Rescue.Inputs {
 
     /// The OSDs that must not join the cluster of `maps`. After a split, these are all but the OSDs whose own newest map
     /// is one of `maps`.
-    func osdsToKeepOut(of maps: OSDMapSource) -> Set<Int32> {
+    func splitOSDs(of maps: OSDMapSource) -> Set<Int32> {
         guard isSplit(from: maps) else { return [] }
         let known = ([maps.map] + rivalMaps).flatMap { map in
             map.osdNumbers.filter { map.exists($0) && !map.state(of: $0).contains(.destroyed) }
@@ -76,7 +76,7 @@ extension Rescue {
     /// The OSDs that this recovery or an earlier one has kept out without knowing their history.
     private var unverifiedOSDs: [RescueLoss] {
         let barred = osdMap.osdNumbers.filter { osdMap.exists($0) && authKeys.isBarred($0) }
-        let osds = Set(barred + keptOutOSDs).subtracting(strayNumbers).sorted()
+        let osds = Set(barred + splitOSDs).subtracting(strayNumbers).sorted()
         guard !osds.isEmpty else { return [] }
         let reused = osds.filter { inputs.isReused($0, in: osdMap) }.map {
             " Two OSDs have the number \($0), and the cluster's has the UUID \(osdMap.osdUUIDs[Int($0)])."

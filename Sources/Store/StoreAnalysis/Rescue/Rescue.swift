@@ -56,7 +56,9 @@ package struct Rescue {
     private(set) var lastHolders = LastHolders()
     /// Members of the lost cluster, on any side, that will not be in the new one.
     package let formerMonitors: [String]
-    /// The OSDs that may have followed another history of the osdmap, and that the new store does not let in.
+    /// The OSDs that may have followed another history of the osdmap.
+    package let splitOSDs: [Int32]
+    /// The OSDs that the new store does not let in: ``splitOSDs``, and those that would skip lost epochs.
     package let keptOutOSDs: [Int32]
     package var osdMap: OSDMap { osdMaps.map }
     package var osdEpochs: ClosedRange<UInt64> { osdMaps.first...osdMaps.last }
@@ -76,7 +78,8 @@ package struct Rescue {
         self.osdMaps = osdMaps
         let fsid = osdMaps.map.fsid
         let old = inputs.old
-        keptOutOSDs = inputs.osdsToKeepOut(of: osdMaps).sorted()
+        splitOSDs = inputs.splitOSDs(of: osdMaps).sorted()
+        keptOutOSDs = Set(splitOSDs + inputs.outdatedOSDs(of: osdMaps)).sorted()
         let osds = Set(osdMaps.map.osdNumbers.filter(osdMaps.map.exists) + keptOutOSDs)
         // ceph-objectstore-tool also collects the OSDs' keys.
         let collected = inputs.collected.compactMap {
