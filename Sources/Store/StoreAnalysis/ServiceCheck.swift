@@ -61,7 +61,7 @@ extension StoreChecker {
         }
         guard service.keepsVersions else { return }
         checkLast(state, replay)
-        checkFirst(state)
+        try checkFirst(state)
         checkRange(state, replay)
         if service.stashesFullMaps { try checkFulls(state, replay) }
     }
@@ -91,27 +91,30 @@ extension StoreChecker {
                 : .repair(.put(key, number: newest)))
     }
 
-    private mutating func checkFirst(_ state: ServiceState) {
+    private mutating func checkFirst(_ state: ServiceState) throws {
         let key = StoreKey.firstCommitted(state.prefix)
         guard let last = state.last, last > 0, let anchor = state.versions.newest(upTo: last),
             let run = state.versions.run(containing: anchor)
         else { return }
+        let refusal = { [self] (start: UInt64) in
+            state.prefix == StorePrefix.osdMap ? try adviceAgainstDroppingOSDMaps(before: start) : nil
+        }
         guard let first = state.first, first > 0 else {
             list.add(
                 .error, key, "is missing or corrupt, but versions exist from \(run.lowerBound)",
-                fix: .repair(.put(key, number: run.lowerBound)))
+                fix: try refusal(run.lowerBound) ?? .repair(.put(key, number: run.lowerBound)))
             return
         }
         if first > last {
             list.add(
                 .error, key, "is \(first), above last_committed \(last), which prevents trimming",
-                fix: .repair(.put(key, number: run.lowerBound)))
+                fix: try refusal(run.lowerBound) ?? .repair(.put(key, number: run.lowerBound)))
         } else if !state.versions.contains(first),
             let oldest = state.versions.parts(of: first...last).first?.lowerBound
         {
             list.add(
                 .error, key, "is \(first), but the oldest readable version is \(oldest)",
-                fix: firstFix(key, oldest, state))
+                fix: try refusal(oldest) ?? firstFix(key, oldest, state))
         }
     }
 

@@ -102,6 +102,29 @@ import Testing
         #expect(try rescueWithOSDsDown(isTrimmed: true).keptOutOSDs == [])
     }
 
+    @Test(arguments: [(downAt: 15, isRepaired: false), (downAt: 18, isRepaired: true)] as [(UInt32, Bool)])
+    func `lost epochs are repaired as trimmed only if no OSD has been down since then`(
+        downAt: UInt32, isRepaired: Bool
+    ) throws {
+        var map = newest
+        map.osdInfos[1].upFrom = 12
+        map.osdInfos[1].downAt = downAt
+        var content = map.standaloneEpoch
+        for epoch in 18..<UInt64(map.epoch) {
+            for key in [StoreKey(StorePrefix.osdMap, "\(epoch)"), .full(StorePrefix.osdMap, epoch)] {
+                content.put(key, try #require(store.value(of: key)))
+            }
+        }
+        content.put(.firstCommitted(StorePrefix.osdMap), version: 1)
+        content.put(.lastCommitted(StorePrefix.osdMap), version: UInt64(map.epoch))
+        let damaged = MemoryStore()
+        try damaged.apply(content)
+        let findings = try StoreChecker.check(damaged).findings
+        let finding = try #require(
+            findings.first { $0.sentence.contains("the oldest readable version is 18") })
+        #expect(finding.remedies.isEmpty != isRepaired)
+    }
+
     @Test func `the epochs from before a change of sides are left out`() throws {
         let maps = try collected(without: ["20"], stray: strayWithSnapshot())
         #expect(maps.changesOfSide == [UInt64(newest.epoch)])

@@ -3,18 +3,22 @@ import CephPlacement
 // An OSD that has been down learns from the osdmaps that other OSDs have accepted writes for its PGs. Without those epochs, it
 // serves its old data. Monitors trim epochs only when all PGs are clean, but a recovery can lose any epoch.
 
+extension OSDMap {
+    /// The OSDs that are down, and that may come back with data.
+    var stoppedOSDs: [Int32] {
+        osdNumbers.filter { osd in
+            exists(osd) && !isUp(osd) && !state(of: osd).contains(.destroyed) && osdInfos[Int(osd)].upFrom > 0
+        }
+    }
+}
+
 extension Rescue.Inputs {
     /// The OSDs that are down, and that would skip lost epochs to reach `maps`.
     func outdatedOSDs(of maps: OSDMapSource) -> [Int32] {
         guard maps.lacksEarlierEpochs else { return [] }
-        let map = maps.map
-        return map.osdNumbers.filter { osd in
-            guard map.exists(osd), !map.isUp(osd), !map.state(of: osd).contains(.destroyed) else {
-                return false
-            }
-            let info = map.osdInfos[Int(osd)]
-            let next = seen.first { $0.osd == osd }.map { UInt64($0.map.epoch) + 1 } ?? UInt64(info.downAt)
-            return info.upFrom > 0 && next < maps.first
+        return maps.map.stoppedOSDs.filter { osd in
+            let next = seen.first { $0.osd == osd }.map { UInt64($0.map.epoch) + 1 }
+            return next ?? UInt64(maps.map.osdInfos[Int(osd)].downAt) < maps.first
         }
     }
 }
