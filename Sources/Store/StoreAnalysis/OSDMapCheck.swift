@@ -71,18 +71,6 @@ extension StoreChecker {
         }
     }
 
-    /// Nil if a repair may treat the epochs before `start` as trimmed. An OSD that has been down since then would skip them,
-    /// and serve old data.
-    func adviceAgainstDroppingOSDMaps(before start: UInt64) throws -> Finding.Fix? {
-        guard let newest = scan.usableFulls(StorePrefix.osdMap).last,
-            let map = try value(.full(StorePrefix.osdMap, newest), as: OSDMap.self),
-            let osd = map.stoppedOSDs.first(where: { map.osdInfos[Int($0)].downAt < start })
-        else { return nil }
-        return .advice(
-            "osd.\(osd) has been down since before epoch \(start), and could serve old data without the earlier maps; "
-                + "replace this monitor, so that it syncs from the others, or run `monstore-tool recover`")
-    }
-
     /// The state of the walk along the epochs.
     private struct OSDMapWalk {
         /// The map before the next epoch, if it is known.
@@ -139,10 +127,9 @@ extension StoreChecker {
             if let start {
                 let lost =
                     start > first ? ", and the full maps \(first) to \(start - 1) cannot be rebuilt" : ""
-                let advice = start > first ? try adviceAgainstDroppingOSDMaps(before: start) : nil
                 list.add(
                     .error, key, "pins full maps that were trimmed\(lost)",
-                    fix: advice ?? .repair(.restartOSDMaps(start)))
+                    fix: .repair(.restartOSDMaps(start)))
             }
             for epoch in manifest.pinned where !fulls.contains(epoch) && (start == nil || epoch >= first) {
                 list.add(

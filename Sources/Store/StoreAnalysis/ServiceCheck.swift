@@ -61,7 +61,7 @@ extension StoreChecker {
         }
         guard service.keepsVersions else { return }
         checkLast(state, replay)
-        try checkFirst(state)
+        checkFirst(state)
         checkRange(state, replay)
         if service.stashesFullMaps { try checkFulls(state, replay) }
     }
@@ -91,39 +91,44 @@ extension StoreChecker {
                 : .repair(.put(key, number: newest)))
     }
 
-    private mutating func checkFirst(_ state: ServiceState) throws {
+    private mutating func checkFirst(_ state: ServiceState) {
         let key = StoreKey.firstCommitted(state.prefix)
         guard let last = state.last, last > 0, let anchor = state.versions.newest(upTo: last),
             let run = state.versions.run(containing: anchor)
         else { return }
-        let refusal = { [self] (start: UInt64) in
-            state.prefix == StorePrefix.osdMap ? try adviceAgainstDroppingOSDMaps(before: start) : nil
-        }
         guard let first = state.first, first > 0 else {
             list.add(
                 .error, key, "is missing or corrupt, but versions exist from \(run.lowerBound)",
-                fix: try refusal(run.lowerBound) ?? .repair(.put(key, number: run.lowerBound)))
+                fix: firstFix(key, run.lowerBound, state))
             return
         }
         if first > last {
             list.add(
                 .error, key, "is \(first), above last_committed \(last), which prevents trimming",
-                fix: try refusal(run.lowerBound) ?? .repair(.put(key, number: run.lowerBound)))
+                fix: firstFix(key, run.lowerBound, state))
         } else if !state.versions.contains(first),
             let oldest = state.versions.parts(of: first...last).first?.lowerBound
         {
             list.add(
                 .error, key, "is \(first), but the oldest readable version is \(oldest)",
-                fix: try refusal(oldest) ?? firstFix(key, oldest, state))
+                fix: firstFix(key, oldest, state))
         }
     }
 
-    /// OSDs request full maps from the first one on, so that one must exist (OSDMonitor::encode_trim_extra).
     private func firstFix(_ key: StoreKey, _ oldest: UInt64, _ state: ServiceState) -> Finding.Fix {
-        guard state.prefix == StorePrefix.osdMap, !state.fulls.contains(oldest) else {
-            return .repair(.put(key, number: oldest))
+        guard state.prefix == StorePrefix.osdMap else { return .repair(.put(key, number: oldest)) }
+        // A higher counter would pass off lost epochs as trimmed, and OSDs would skip them.
+        guard oldest <= max(1, state.range?.lowerBound ?? 1) else {
+            return .advice(
+                "an OSD that has been down could serve old data without the maps before epoch \(oldest); "
+                    + "replace this monitor, so that it syncs from the others, or run `monstore-tool recover`"
+            )
         }
-        return .advice("osdmap/full_\(oldest) is unreadable too; " + Self.elsewhere)
+        // OSDs request full maps from the first one on, so that one must exist (OSDMonitor::encode_trim_extra).
+        guard state.fulls.contains(oldest) else {
+            return .advice("osdmap/full_\(oldest) is unreadable too; " + Self.elsewhere)
+        }
+        return .repair(.put(key, number: oldest))
     }
 
     private mutating func checkRange(_ state: ServiceState, _ replay: PaxosReplay?) {

@@ -69,13 +69,17 @@ import Testing
         }
     }
 
-    /// A recovery from the newest map alone, in which osd.1 and osd.2 have been down since e15. Only osd.1 is read.
-    private func rescueWithOSDsDown(isTrimmed: Bool) throws -> Rescue {
+    /// A recovery from the newest map alone, in which osd.1 and osd.2 have stopped at e14. Only osd.1 is read.
+    /// - Parameter lastBoot: the epoch in which they were last marked up.
+    private func rescueWithOldOSDs(isTrimmed: Bool = false, areUp: Bool = false, lastBoot: UInt32 = 12) throws
+        -> Rescue
+    {
         var map = newest
         for osd in 1...2 {
-            map.osdStates[osd].remove(.up)
-            map.osdInfos[osd].upFrom = 12
-            map.osdInfos[osd].downAt = 15
+            if areUp { map.osdStates[osd].insert(.up) }
+            map.osdInfos[osd].upFrom = lastBoot
+            map.osdInfos[osd].upThru = 13
+            map.osdInfos[osd].downAt = areUp ? 0 : max(15, lastBoot + 1)
         }
         var content = map.standaloneEpoch
         if isTrimmed { content.put(.firstCommitted(StorePrefix.osdMap), version: 1) }
@@ -91,38 +95,36 @@ import Testing
     }
 
     @Test func `an OSD that would skip lost epochs is kept out, and the plan reports no split`() throws {
-        let rescue = try rescueWithOSDsDown(isTrimmed: false)
+        let rescue = try rescueWithOldOSDs()
         #expect(rescue.keptOutOSDs == [1, 2])
         #expect(rescue.unreadOSDs == [])
-        #expect(rescue.losses.contains { $0.meaning.hasPrefix("osd.1, osd.2 went down before that epoch") })
+        #expect(rescue.losses.contains { $0.meaning.hasPrefix("osd.1, osd.2 may have been down") })
         #expect(!rescue.losses.contains { $0.what.contains("other side") })
     }
 
-    @Test func `an OSD may skip the epochs that the monitors have trimmed`() throws {
-        #expect(try rescueWithOSDsDown(isTrimmed: true).keptOutOSDs == [])
+    @Test(arguments: [true, false])
+    func `a boot does not prove that an OSD has the maps`(areUp: Bool) throws {
+        #expect(try rescueWithOldOSDs(areUp: areUp, lastBoot: 19).keptOutOSDs == [1, 2])
     }
 
-    @Test(arguments: [(downAt: 15, isRepaired: false), (downAt: 18, isRepaired: true)] as [(UInt32, Bool)])
-    func `lost epochs are repaired as trimmed only if no OSD has been down since then`(
-        downAt: UInt32, isRepaired: Bool
-    ) throws {
-        var map = newest
-        map.osdInfos[1].upFrom = 12
-        map.osdInfos[1].downAt = downAt
-        var content = map.standaloneEpoch
-        for epoch in 18..<UInt64(map.epoch) {
-            for key in [StoreKey(StorePrefix.osdMap, "\(epoch)"), .full(StorePrefix.osdMap, epoch)] {
-                content.put(key, try #require(store.value(of: key)))
-            }
-        }
-        content.put(.firstCommitted(StorePrefix.osdMap), version: 1)
-        content.put(.lastCommitted(StorePrefix.osdMap), version: UInt64(map.epoch))
+    @Test func `an OSD that has run throughout may skip lost epochs`() throws {
+        #expect(try rescueWithOldOSDs(areUp: true).keptOutOSDs == [])
+    }
+
+    @Test func `an OSD may skip the epochs that the monitors have trimmed`() throws {
+        #expect(try rescueWithOldOSDs(isTrimmed: true).keptOutOSDs == [])
+    }
+
+    @Test(arguments: [1, nil, 500] as [UInt64?])
+    func `a repair never passes off lost epochs as trimmed`(counter: UInt64?) throws {
+        var content = newest.standaloneEpoch
+        if let counter { content.put(.firstCommitted(StorePrefix.osdMap), version: counter) }
+        content.put(.lastCommitted(StorePrefix.osdMap), version: UInt64(newest.epoch))
         let damaged = MemoryStore()
         try damaged.apply(content)
         let findings = try StoreChecker.check(damaged).findings
-        let finding = try #require(
-            findings.first { $0.sentence.contains("the oldest readable version is 18") })
-        #expect(finding.remedies.isEmpty != isRepaired)
+        let finding = try #require(findings.first { $0.location == "osdmap/first_committed" })
+        #expect(finding.remedies.isEmpty)
     }
 
     @Test func `the epochs from before a change of sides are left out`() throws {

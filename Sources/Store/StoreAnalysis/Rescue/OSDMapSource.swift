@@ -31,7 +31,9 @@ struct OSDMapSource {
     }
 
     private static func firstCommitted(in source: StoreSource) -> UInt64 {
-        guard let first = source.version(.firstCommitted(StorePrefix.osdMap)) else { return 0 }
+        guard let first = source.version(.firstCommitted(StorePrefix.osdMap)),
+            first <= source.newestOSDMap?.epoch ?? 0
+        else { return 0 }
         guard source.isCollected else { return first }
         // ceph-objectstore-tool writes 1, whatever the OSD's oldest map is.
         return source.keys(of: StorePrefix.osdMap).compactMap(fullNumber).min() ?? 0

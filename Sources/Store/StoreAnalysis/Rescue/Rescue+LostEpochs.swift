@@ -3,22 +3,21 @@ import CephPlacement
 // An OSD that has been down learns from the osdmaps that other OSDs have accepted writes for its PGs. Without those epochs, it
 // serves its old data. Monitors trim epochs only when all PGs are clean, but a recovery can lose any epoch.
 
-extension OSDMap {
-    /// The OSDs that are down, and that may come back with data.
-    var stoppedOSDs: [Int32] {
-        osdNumbers.filter { osd in
-            exists(osd) && !isUp(osd) && !state(of: osd).contains(.destroyed) && osdInfos[Int(osd)].upFrom > 0
-        }
-    }
-}
-
 extension Rescue.Inputs {
-    /// The OSDs that are down, and that would skip lost epochs to reach `maps`.
+    /// The OSDs that may have been down during lost epochs, and that would skip them to reach `maps`.
     func outdatedOSDs(of maps: OSDMapSource) -> [Int32] {
         guard maps.lacksEarlierEpochs else { return [] }
-        return maps.map.stoppedOSDs.filter { osd in
-            let next = seen.first { $0.osd == osd }.map { UInt64($0.map.epoch) + 1 }
-            return next ?? UInt64(maps.map.osdInfos[Int(osd)].downAt) < maps.first
+        let map = maps.map
+        return map.osdNumbers.filter { osd in
+            let info = map.osdInfos[Int(osd)]
+            guard map.exists(osd), !map.state(of: osd).contains(.destroyed), info.upFrom > 0 else {
+                return false
+            }
+            // An OSD that was not read has at least the epoch in which it last activated a PG.
+            let known = seen.first { $0.osd == osd }?.map.epoch ?? info.upThru
+            // An OSD is marked up before it has the maps, so a boot counts only if the OSD has seen it.
+            let wasRunning = info.upFrom <= known && (map.isUp(osd) || info.downAt >= maps.first)
+            return !wasRunning && UInt64(known) + 1 < maps.first
         }
     }
 }
@@ -32,7 +31,7 @@ extension Rescue {
             RescueLoss(
                 what: "osdmaps before e\(osdMaps.first)",
                 meaning:
-                    "\(Self.names(of: osds)) went down before that epoch, and could serve old data. These OSDs are kept out: "
+                    "\(Self.names(of: osds)) may have been down at that time, and could serve old data. These OSDs are kept out: "
                     + "their keys have no capabilities in the new store. To let them in after the others, see "
                     + "'OSDs that have missed lost osdmaps' in docs/operating/monitors-are-dead.md")
         ]
