@@ -121,7 +121,7 @@ extension Remedy: CustomStringConvertible {
         case .replay(let key, let version): return "restore \(key) from paxos/\(version)"
         case .restartLog(let version):
             return "restart the Paxos log with an empty paxos/\(version)"
-        case .restartOSDMaps(let epoch): return "begin the OSD maps and their manifest at epoch \(epoch)"
+        case .restartOSDMaps(let epoch): return "begin the manifest of the OSD maps at epoch \(epoch)"
         case .rebuildFullMap(let epoch):
             return "rebuild osdmap/full_\(epoch) from the previous map and incremental osdmap/\(epoch)"
         }

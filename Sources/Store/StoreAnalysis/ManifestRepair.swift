@@ -8,17 +8,10 @@ import NIOCore
 enum ManifestRepair {
     static let key = StoreKey(StorePrefix.osdMap, "osdmap_manifest")
 
-    /// Lets the OSD map history begin at `start`; nil if the manifest or `first_committed` cannot be read.
+    /// Unpins the maps before `start`; nil if the manifest cannot be read.
     static func transaction(start: UInt64, in reader: any KeyValueReader) throws -> StoreTransaction? {
-        guard let manifest = try reader.value(of: key).flatMap(decode),
-            let first = try reader.version(.firstCommitted(StorePrefix.osdMap)), first <= start
-        else { return nil }
+        guard let manifest = try reader.value(of: key).flatMap(decode) else { return nil }
         var transaction = StoreTransaction()
-        for version in try reader.keys(of: StorePrefix.osdMap).compactMap({ versionNumber($0) })
-        where version >= first && version < start {
-            transaction.erase(StorePrefix.osdMap, String(version))
-        }
-        transaction.put(.firstCommitted(StorePrefix.osdMap), version: start)
         if let rest = manifest.trimmed(to: start) {
             transaction.put(key, CephEncoder.encode(rest))
         } else {

@@ -116,6 +116,21 @@ extension StoreChecker {
                 : .advice("it cannot be rebuilt from earlier maps; " + Self.elsewhere))
     }
 
+    /// - Parameter start: the first epoch whose full map can be rebuilt.
+    private mutating func reportTrimmedPins(first: UInt64, start: UInt64) {
+        let sentence = "pins full maps that were trimmed"
+        guard start > first else {
+            return list.add(.error, ManifestRepair.key, sentence, fix: .repair(.restartOSDMaps(first)))
+        }
+        // An OSD that has been down may still need the incrementals of these epochs.
+        list.add(
+            .error, ManifestRepair.key,
+            "\(sentence), and the full maps \(first) to \(start - 1) cannot be rebuilt",
+            fix: .advice(
+                "a swift-ceph-mon leader corrects this once all PGs are clean; or run `monstore-tool recover`"
+            ))
+    }
+
     /// Epochs between which `osdmap_manifest` allows full maps to be missing (OSDMonitor::do_prune).
     private mutating func prunedRange(_ fulls: VersionRuns, first: UInt64) throws -> ClosedRange<UInt64>? {
         let key = ManifestRepair.key
@@ -124,13 +139,7 @@ extension StoreChecker {
             let manifest = try CephDecoder.decode(OSDMapManifest.self, from: value)
             guard !manifest.pinned.isEmpty else { return nil }
             let start = manifest.repairedStart(first: first) { fulls.contains($0) }
-            if let start {
-                let lost =
-                    start > first ? ", and the full maps \(first) to \(start - 1) cannot be rebuilt" : ""
-                list.add(
-                    .error, key, "pins full maps that were trimmed\(lost)",
-                    fix: .repair(.restartOSDMaps(start)))
-            }
+            if let start { reportTrimmedPins(first: first, start: start) }
             for epoch in manifest.pinned where !fulls.contains(epoch) && (start == nil || epoch >= first) {
                 list.add(
                     .error, "osdmap/full_\(epoch)", "is pinned by the manifest, but is missing or corrupt",

@@ -99,13 +99,13 @@ extension StoreChecker {
         guard let first = state.first, first > 0 else {
             list.add(
                 .error, key, "is missing or corrupt, but versions exist from \(run.lowerBound)",
-                fix: firstFix(key, run.lowerBound, state))
+                fix: .repair(.put(key, number: run.lowerBound)))
             return
         }
         if first > last {
             list.add(
                 .error, key, "is \(first), above last_committed \(last), which prevents trimming",
-                fix: firstFix(key, run.lowerBound, state))
+                fix: .repair(.put(key, number: run.lowerBound)))
         } else if !state.versions.contains(first),
             let oldest = state.versions.parts(of: first...last).first?.lowerBound
         {
@@ -118,7 +118,7 @@ extension StoreChecker {
     private func firstFix(_ key: StoreKey, _ oldest: UInt64, _ state: ServiceState) -> Finding.Fix {
         guard state.prefix == StorePrefix.osdMap else { return .repair(.put(key, number: oldest)) }
         // A higher counter would pass off lost epochs as trimmed, and OSDs would skip them.
-        guard oldest <= max(1, state.range?.lowerBound ?? 1) else {
+        guard oldest < state.first ?? 0 else {
             return .advice(
                 "an OSD that has been down could serve old data without the maps before epoch \(oldest); "
                     + "replace this monitor, so that it syncs from the others, or run `monstore-tool recover`"

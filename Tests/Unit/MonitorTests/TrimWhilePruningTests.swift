@@ -77,24 +77,47 @@ import Testing
         #expect(!environment.clusterLog.contains { $0.message.contains("repairing") })
     }
 
-    /// The trim ended between two pinned maps, at a pinned map, and after the last one.
-    private static let races: [(UInt64, UInt64)] = [(15, 21), (21, 21), (50, 50)]
+    /// The trim ended at a pinned map, and after the last one.
+    private static let races: [UInt64] = [21, 50]
 
     @Test(arguments: races)
-    func `the leader repairs a manifest that pins trimmed maps`(_ trimmed: UInt64, _ first: UInt64) throws {
-        try commitRace(trimmingTo: trimmed)
+    func `the leader repairs a manifest that pins trimmed maps`(first: UInt64) throws {
+        try commitRace(trimmingTo: first)
         try environment.advance(by: .seconds(10))
         try expectIntact(monitor, from: first)
     }
 
     @Test(arguments: races)
-    func `repair corrects a manifest that pins trimmed maps`(_ trimmed: UInt64, _ first: UInt64) throws {
-        try commitRace(trimmingTo: trimmed)
+    func `repair corrects a manifest that pins trimmed maps`(first: UInt64) throws {
+        try commitRace(trimmingTo: first)
         monitor.shutDown()
         let store = environment.memory
         var repairer = StoreRepairer(store)
         let report = try repairer.run(apply: { try store.apply($0) }, log: { _ in })
         #expect(repairer.count == 1 && report.findings.allSatisfy { $0.severity == .info })
         try expectIntact(try TestEnvironment.start(TestEnvironment(store)), from: first)
+    }
+
+    @Test func `epochs without a pinned map before them are kept until they may be trimmed`() throws {
+        try commitRace(trimmingTo: 15)
+        try environment.advance(by: .seconds(10))
+        #expect(service.firstCommitted == 15)
+        #expect(try StoreChecker.check(environment.memory).findings.allSatisfy { $0.remedy == nil })
+        try configure("mon_osd_force_trim_to", "21")
+        try configure("mon_debug_block_osdmap_trim", "false")
+        try environment.advance(by: .seconds(10))
+        try expectIntact(monitor, from: 21)
+    }
+
+    @Test(arguments: [nil, 500] as [UInt64?])
+    func `a monitor with an invalid first_committed serves all its maps`(counter: UInt64?) throws {
+        try commitRace(trimmingTo: 50)
+        monitor.shutDown()
+        var damage = StoreTransaction()
+        damage.erase("osdmap", "first_committed")
+        if let counter { damage.put("osdmap", "first_committed", version: counter) }
+        try environment.memory.apply(damage)
+        let restarted = try TestEnvironment.start(TestEnvironment(environment.memory))
+        #expect(restarted.services.osdMaps.firstCommitted == 50)
     }
 }

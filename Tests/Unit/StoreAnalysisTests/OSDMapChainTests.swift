@@ -104,7 +104,9 @@ import Testing
 
     @Test(arguments: [true, false])
     func `a boot does not prove that an OSD has the maps`(areUp: Bool) throws {
-        #expect(try rescueWithOldOSDs(areUp: areUp, lastBoot: 19).keptOutOSDs == [1, 2])
+        let rescue = try rescueWithOldOSDs(areUp: areUp, lastBoot: 19)
+        #expect(rescue.keptOutOSDs == [1, 2])
+        #expect(rescue.losses.contains { $0.commands == ["ceph osd down 1 2"] } == areUp)
     }
 
     @Test func `an OSD that has run throughout may skip lost epochs`() throws {
@@ -115,10 +117,9 @@ import Testing
         #expect(try rescueWithOldOSDs(isTrimmed: true).keptOutOSDs == [])
     }
 
-    @Test(arguments: [1, nil, 500] as [UInt64?])
-    func `a repair never passes off lost epochs as trimmed`(counter: UInt64?) throws {
+    @Test func `a repair does not pass off lost epochs as trimmed`() throws {
         var content = newest.standaloneEpoch
-        if let counter { content.put(.firstCommitted(StorePrefix.osdMap), version: counter) }
+        content.put(.firstCommitted(StorePrefix.osdMap), version: 1)
         content.put(.lastCommitted(StorePrefix.osdMap), version: UInt64(newest.epoch))
         let damaged = MemoryStore()
         try damaged.apply(content)

@@ -184,16 +184,21 @@ extension PaxosService {
             formatVersion = try number(StoreKeyName.formatVersion)
         }
         try Paxos.checkVersion(lastCommitted, name)
-        if firstCommitted > lastCommitted {
-            // `first_committed` only controls trimming, so clamping it loses no data and leaves the newest
-            // version intact.
-            environment.log(
-                -1, .mon,
-                "\(name)/first_committed is \(firstCommitted), above \(name)/last_committed, \(lastCommitted); "
-                    + "using \(lastCommitted) instead; run `monstore-tool PATH repair` to correct it")
-            firstCommitted = lastCommitted
-        }
+        // Ceph's `rebuild` omits the counter of other services, which then begin at their next version.
+        let isLost = name == StorePrefix.osdMap && firstCommitted == 0 && lastCommitted > 0
+        if isLost || firstCommitted > lastCommitted { try useOldestStoredVersion() }
         try updateFromPaxos()
+    }
+
+    /// Replaces an invalid `first_committed`. With any higher value, an OSD would skip maps that the store has.
+    private func useOldestStoredVersion() throws {
+        var oldest = lastCommitted
+        while oldest > 1, try value(oldest - 1) != nil { oldest -= 1 }
+        environment.log(
+            -1, .mon,
+            "\(name)/first_committed is \(firstCommitted), but \(name)/last_committed is \(lastCommitted); "
+                + "using \(oldest) instead; run `monstore-tool PATH repair` to correct it")
+        firstCommitted = oldest
     }
 
     /// Verifies at startup that the newest version, and the records that the service needs with it, are in

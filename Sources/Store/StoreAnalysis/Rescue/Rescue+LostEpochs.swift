@@ -13,7 +13,7 @@ extension Rescue.Inputs {
             guard map.exists(osd), !map.state(of: osd).contains(.destroyed), info.upFrom > 0 else {
                 return false
             }
-            // An OSD that was not read has at least the epoch in which it last activated a PG.
+            // An OSD that was not read has at least the epoch in which it last activated a PG as its primary.
             let known = seen.first { $0.osd == osd }?.map.epoch ?? info.upThru
             // An OSD is marked up before it has the maps, so a boot counts only if the OSD has seen it.
             let wasRunning = info.upFrom <= known && (map.isUp(osd) || info.downAt >= maps.first)
@@ -33,7 +33,8 @@ extension Rescue {
                 meaning:
                     "\(Self.names(of: osds)) may have been down at that time, and could serve old data. These OSDs are kept out: "
                     + "their keys have no capabilities in the new store. To let them in after the others, see "
-                    + "'OSDs that have missed lost osdmaps' in docs/operating/monitors-are-dead.md")
+                    + "'OSDs that have missed lost osdmaps' in docs/operating/monitors-are-dead.md",
+                commands: markDownCommand(for: osds))
         ]
     }
 }

@@ -97,7 +97,7 @@ extension Rescue {
         + "capabilities in the new store, so they cannot start."
 
     /// Without this command, PGs can wait 15 minutes for an OSD that the map shows as up.
-    private func markDownCommand(for osds: [Int32]) -> [String] {
+    func markDownCommand(for osds: [Int32]) -> [String] {
         let up = osds.filter(osdMap.isUp).map { "\($0)" }
         return up.isEmpty ? [] : ["ceph osd down \(up.joined(separator: " "))"]
     }
