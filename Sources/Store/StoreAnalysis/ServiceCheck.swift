@@ -96,16 +96,19 @@ extension StoreChecker {
         guard let last = state.last, last > 0, let anchor = state.versions.newest(upTo: last),
             let run = state.versions.run(containing: anchor)
         else { return }
+        // OSDs must not skip epochs, so a gap among the osdmaps has to remain an error.
+        let stored = state.prefix == StorePrefix.osdMap ? [state.versions.first, state.fulls.first] : []
+        let start = stored.compactMap(\.self).min() ?? run.lowerBound
         guard let first = state.first, first > 0 else {
             list.add(
-                .error, key, "is missing or corrupt, but versions exist from \(run.lowerBound)",
-                fix: .repair(.put(key, number: run.lowerBound)))
+                .error, key, "is missing or corrupt, but versions exist from \(start)",
+                fix: .repair(.put(key, number: start)))
             return
         }
         if first > last {
             list.add(
                 .error, key, "is \(first), above last_committed \(last), which prevents trimming",
-                fix: .repair(.put(key, number: run.lowerBound)))
+                fix: .repair(.put(key, number: start)))
         } else if !state.versions.contains(first),
             let oldest = state.versions.parts(of: first...last).first?.lowerBound
         {

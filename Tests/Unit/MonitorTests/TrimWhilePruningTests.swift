@@ -102,6 +102,7 @@ import Testing
         try commitRace(trimmingTo: 15)
         try environment.advance(by: .seconds(10))
         #expect(service.firstCommitted == 15)
+        #expect(try service.history.startOfFaultyManifest() == 21)
         #expect(try StoreChecker.check(environment.memory).findings.allSatisfy { $0.remedy == nil })
         try configure("mon_osd_force_trim_to", "21")
         try configure("mon_debug_block_osdmap_trim", "false")
@@ -114,7 +115,7 @@ import Testing
         try commitRace(trimmingTo: 50)
         monitor.shutDown()
         var damage = StoreTransaction()
-        damage.erase("osdmap", "first_committed")
+        for key in ["first_committed", "60"] { damage.erase("osdmap", key) }
         if let counter { damage.put("osdmap", "first_committed", version: counter) }
         try environment.memory.apply(damage)
         let restarted = try TestEnvironment.start(TestEnvironment(environment.memory))

@@ -19,16 +19,21 @@ import Testing
         previous = try #require(OSDMapSource.fullMap(UInt64(newest.epoch) - 1, store))
     }
 
-    /// The fixture's maps as they are collected from an OSD.
-    /// - Parameter stray: a map of another history, which replaces that of its epoch.
-    private func collected(without missing: [String], stray: OSDMap? = nil) throws -> StoreSource {
-        let maps = MemoryStore()
+    private func mapsOfFixture(without missing: [String]) throws -> MemoryStore {
         var transaction = StoreTransaction()
         for name in store.keys(of: StorePrefix.osdMap) where !missing.contains(name) {
             let value = try #require(store.value(of: StoreKey(StorePrefix.osdMap, name)))
             transaction.put(StorePrefix.osdMap, name, value)
         }
+        let maps = MemoryStore()
         try maps.apply(transaction)
+        return maps
+    }
+
+    /// The fixture's maps as they are collected from an OSD.
+    /// - Parameter stray: a map of another history, which replaces that of its epoch.
+    private func collected(without missing: [String], stray: OSDMap? = nil) throws -> StoreSource {
+        let maps = try mapsOfFixture(without: missing)
         if let stray { try maps.apply(stray.standaloneEpoch) }
         return try StoreSource(name: "maps", maps)
     }
@@ -126,6 +131,13 @@ import Testing
         let findings = try StoreChecker.check(damaged).findings
         let finding = try #require(findings.first { $0.location == "osdmap/first_committed" })
         #expect(finding.remedies.isEmpty)
+    }
+
+    @Test func `a lost counter is repaired to the oldest stored epoch, also across a gap`() throws {
+        let damaged = try mapsOfFixture(without: ["first_committed", "7", "8", "9"])
+        let findings = try StoreChecker.check(damaged).findings
+        let finding = try #require(findings.first { $0.location == "osdmap/first_committed" })
+        #expect(finding.remedy == .put(.firstCommitted(StorePrefix.osdMap), number: 1))
     }
 
     @Test func `the epochs from before a change of sides are left out`() throws {

@@ -192,8 +192,7 @@ extension PaxosService {
 
     /// Replaces an invalid `first_committed`. With any higher value, an OSD would skip maps that the store has.
     private func useOldestStoredVersion() throws {
-        var oldest = lastCommitted
-        while oldest > 1, try value(oldest - 1) != nil { oldest -= 1 }
+        let oldest = try store.keys(of: name).compactMap { UInt64($0) }.reduce(lastCommitted, min)
         environment.log(
             -1, .mon,
             "\(name)/first_committed is \(firstCommitted), but \(name)/last_committed is \(lastCommitted); "

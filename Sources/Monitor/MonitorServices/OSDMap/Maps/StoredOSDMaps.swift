@@ -109,13 +109,17 @@ final class StoredOSDMaps: OSDMapComponent {
     /// Whether the next epoch would prune full maps or repair the manifest.
     func isPruneDue() throws -> Bool { try !isTrimming && (repairedStart() != nil || shouldPrune) }
 
-    /// A repair that trims epochs must wait, like any trim, until no OSD needs them.
-    private func repairedStart() throws -> UInt64? {
-        let start = try manifest?.repairedStart(first: service.firstCommitted) {
+    /// The oldest epoch that has a full map, if the manifest pins trimmed maps.
+    func startOfFaultyManifest() throws -> UInt64? {
+        try manifest?.repairedStart(first: service.firstCommitted) {
             try $0 <= service.lastCommitted && service.value(service.fullKey($0)) != nil
         }
-        guard let start, try start <= max(service.firstCommitted, trimTarget()) else { return nil }
-        return start
+    }
+
+    /// A repair that trims epochs must wait, like any trim, until no OSD needs them.
+    private func repairedStart() throws -> UInt64? {
+        guard let start = try startOfFaultyManifest() else { return nil }
+        return try start <= max(service.firstCommitted, trimTarget()) ? start : nil
     }
 
     /// Unpins trimmed maps, and trims the epochs whose full maps cannot be rebuilt.
