@@ -102,7 +102,6 @@ import Testing
         try commitRace(trimmingTo: 15)
         try environment.advance(by: .seconds(10))
         #expect(service.firstCommitted == 15)
-        #expect(try service.history.startOfFaultyManifest() == 21)
         #expect(try StoreChecker.check(environment.memory).findings.allSatisfy { $0.remedy == nil })
         try configure("mon_osd_force_trim_to", "21")
         try configure("mon_debug_block_osdmap_trim", "false")

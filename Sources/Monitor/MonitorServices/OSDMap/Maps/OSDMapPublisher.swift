@@ -195,14 +195,11 @@ final class OSDMapPublisher: OSDMapComponent {
         guard session.osdEpoch < committed.epoch, epoch <= committed.epoch else { return nil }
         let first = max(epoch, session.osdEpoch + 1)
         guard UInt64(first) >= service.firstCommitted else {
-            let oldest = try service.history.startOfFaultyManifest() ?? service.firstCommitted
-            guard let full = try service.history.fullMap(oldest) else {
-                throw MonitorStartError("osdmap/full_\(oldest) is not in the store")
+            guard let full = try service.history.fullMap(service.firstCommitted) else {
+                throw MonitorStartError("osdmap/full_\(service.firstCommitted) is not in the store")
             }
-            session.osdEpoch = UInt32(truncatingIfNeeded: oldest)
+            session.osdEpoch = UInt32(truncatingIfNeeded: service.firstCommitted)
             var message = emptyMapMessage()
-            // An OSD skips epochs only if the message says that there are no older maps.
-            message.oldestMap = session.osdEpoch
             message.maps[session.osdEpoch] = full
             return message
         }

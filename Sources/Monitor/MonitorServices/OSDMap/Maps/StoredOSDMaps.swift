@@ -109,17 +109,13 @@ final class StoredOSDMaps: OSDMapComponent {
     /// Whether the next epoch would prune full maps or repair the manifest.
     func isPruneDue() throws -> Bool { try !isTrimming && (repairedStart() != nil || shouldPrune) }
 
-    /// The oldest epoch that has a full map, if the manifest pins trimmed maps.
-    func startOfFaultyManifest() throws -> UInt64? {
-        try manifest?.repairedStart(first: service.firstCommitted) {
-            try $0 <= service.lastCommitted && service.value(service.fullKey($0)) != nil
-        }
-    }
-
     /// A repair that trims epochs must wait, like any trim, until no OSD needs them.
     private func repairedStart() throws -> UInt64? {
-        guard let start = try startOfFaultyManifest() else { return nil }
-        return try start <= max(service.firstCommitted, trimTarget()) ? start : nil
+        let start = try manifest?.repairedStart(first: service.firstCommitted) {
+            try $0 <= service.lastCommitted && service.value(service.fullKey($0)) != nil
+        }
+        guard let start, try start <= max(service.firstCommitted, trimTarget()) else { return nil }
+        return start
     }
 
     /// Unpins trimmed maps, and trims the epochs whose full maps cannot be rebuilt.
