@@ -127,9 +127,8 @@ extension StoreChecker {
             .error, ManifestRepair.key,
             "\(sentence), and the full maps \(first) to \(start - 1) cannot be rebuilt",
             fix: .advice(
-                "a swift-ceph-mon leader corrects this once all PGs are clean, and no new OSD can start until then. To correct "
-                    + "it sooner, wait until every OSD that still has data is up, or it could serve old data; then run "
-                    + "`ceph config set mon mon_osd_force_trim_to \(start)`"
+                "run `monstore-tool recover`. A swift-ceph-mon leader also corrects this once all PGs are clean, but new OSDs "
+                    + "and clients with older maps hang until then, and need a restart afterwards"
             ))
     }
 
