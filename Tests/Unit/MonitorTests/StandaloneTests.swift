@@ -111,7 +111,7 @@ import Testing
         #expect(second.isLeader)
         #expect(try second.ask("log", ["logtext": .strings(["hello"])]).code == 0)
         #expect(environment.failure == nil)
-        #expect(environment.lines.contains { $0.contains("\(prefix)/first_committed is 1000, above") })
+        #expect(environment.lines.contains { $0.contains("\(prefix)/first_committed is 1000, but") })
     }
 
     @Test func `rebuilding an earlier state does not hang on a huge last_committed`() throws {
