@@ -127,8 +127,9 @@ extension StoreChecker {
             .error, ManifestRepair.key,
             "\(sentence), and the full maps \(first) to \(start - 1) cannot be rebuilt",
             fix: .advice(
-                "run `monstore-tool recover`. A swift-ceph-mon leader also corrects this once all PGs are clean, but new OSDs "
-                    + "and clients with older maps hang until then, and need a restart afterwards"
+                "if swift-ceph-mon leads the quorum, wait: it corrects this once all PGs are clean. Until then, new OSDs "
+                    + "and clients with older maps hang, and they need a restart afterwards. If you have no such quorum or "
+                    + "cannot wait, stop all monitors and OSDs, and run `monstore-tool recover`"
             ))
     }
 

@@ -109,6 +109,15 @@ import Testing
         try expectIntact(monitor, from: 21)
     }
 
+    @Test func `check advises waiting for the leader before a recovery, which needs an outage`() throws {
+        try commitRace(trimmingTo: 15)
+        let findings = try StoreChecker.check(environment.memory).findings
+        let finding = try #require(findings.first { $0.location == "osdmap/osdmap_manifest" })
+        let advice = try #require(finding.fixText(path: "mon.a"))
+        #expect(advice.hasPrefix("if swift-ceph-mon leads the quorum, wait"))
+        #expect(advice.hasSuffix("stop all monitors and OSDs, and run `monstore-tool recover`"))
+    }
+
     @Test(arguments: [nil, 500] as [UInt64?])
     func `a monitor with an invalid first_committed serves all its maps`(counter: UInt64?) throws {
         try commitRace(trimmingTo: 50)
