@@ -85,8 +85,8 @@ package enum Remedy: Hashable, Sendable {
     case restartLog(UInt64)
     /// Rebuilds a full OSD map from the previous map and the incremental.
     case rebuildFullMap(UInt64)
-    /// Lets the OSD map history begin at this epoch, and unpins the full maps before it.
-    case restartOSDMaps(UInt64)
+    /// Removes the full maps before this epoch from the osdmap manifest.
+    case unpinFullMaps(UInt64)
 
     /// The key whose correct value is in the Paxos log.
     var replayedKey: StoreKey? {
@@ -104,7 +104,7 @@ package enum Remedy: Hashable, Sendable {
         case .restartLog: 2
         case .eraseVersions(let prefix, _, _, _): prefix == StorePrefix.paxos ? 2 : 4
         case .put, .putMagic: 3
-        case .restartOSDMaps: 4
+        case .unpinFullMaps: 4
         case .rebuildFullMap: 5
         }
     }
@@ -121,7 +121,7 @@ extension Remedy: CustomStringConvertible {
         case .replay(let key, let version): return "restore \(key) from paxos/\(version)"
         case .restartLog(let version):
             return "restart the Paxos log with an empty paxos/\(version)"
-        case .restartOSDMaps(let epoch): return "begin the manifest of the OSD maps at epoch \(epoch)"
+        case .unpinFullMaps(let epoch): return "begin the manifest of the OSD maps at epoch \(epoch)"
         case .rebuildFullMap(let epoch):
             return "rebuild osdmap/full_\(epoch) from the previous map and incremental osdmap/\(epoch)"
         }

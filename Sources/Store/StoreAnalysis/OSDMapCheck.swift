@@ -120,7 +120,7 @@ extension StoreChecker {
     private mutating func reportTrimmedPins(first: UInt64, start: UInt64) {
         let sentence = "pins full maps that were trimmed"
         guard start > first else {
-            return list.add(.error, ManifestRepair.key, sentence, fix: .repair(.restartOSDMaps(first)))
+            return list.add(.error, ManifestRepair.key, sentence, fix: .repair(.unpinFullMaps(first)))
         }
         // An OSD that has been down may still need the incrementals of these epochs.
         list.add(

@@ -93,7 +93,7 @@ package struct StoreRepairer {
             }
             transaction.put(StorePrefix.paxos, "\(version)", StoreTransaction().encoded())
             transaction.put(.firstCommitted(StorePrefix.paxos), version: version)
-        case .restartOSDMaps(let epoch): return try ManifestRepair.transaction(start: epoch, in: store)
+        case .unpinFullMaps(let epoch): return try ManifestRepair.transaction(start: epoch, in: store)
         case .rebuildFullMap(let epoch):
             guard let bytes = try OSDMapRebuild.bytes(of: epoch, in: store) else { return nil }
             transaction.put(.full(StorePrefix.osdMap, epoch), bytes)

@@ -19,8 +19,8 @@ extension Rescue.Inputs {
         (rivalMaps + seen.filter { $0.osd == osd }.map(\.map)).contains { map.hasAnother(osd, than: $0) }
     }
 
-    /// The OSDs that must not join the cluster of `maps`. After a split, these are all but the OSDs whose own newest map
-    /// is one of `maps`.
+    /// The OSDs that may have followed another history than `maps`. After a split, these are all but the OSDs whose own
+    /// newest map is one of `maps`.
     func splitOSDs(of maps: OSDMapSource) -> Set<Int32> {
         guard isSplit(from: maps) else { return [] }
         let known = ([maps.map] + rivalMaps).flatMap { map in
