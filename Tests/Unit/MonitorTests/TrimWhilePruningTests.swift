@@ -128,5 +128,7 @@ import Testing
         try environment.memory.apply(damage)
         let restarted = try TestEnvironment.start(TestEnvironment(environment.memory))
         #expect(restarted.services.osdMaps.firstCommitted == 50)
+        // `check` and `--check` predict the start in this way.
+        #expect(throws: Never.self) { try Monitor.tryStart(on: environment.memory) }
     }
 }

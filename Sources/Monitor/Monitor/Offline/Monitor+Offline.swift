@@ -77,7 +77,7 @@ extension Monitor {
             name: name ?? monmap.ranks.first ?? "a", monmap: monmap, environment: environment,
             options: options)
         try monitor.load()
-        if let reason = environment.errors.first { throw MonitorStartError(reason) }
+        if let reason = environment.failure { throw MonitorStartError(reason) }
         return monitor
     }
 }

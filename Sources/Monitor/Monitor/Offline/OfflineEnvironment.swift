@@ -10,8 +10,8 @@ package final class OfflineEnvironment: Environment {
     package let store: any KeyValueReader
     package let now: UTime
     private let hostMetadata: DaemonMetadata
-    /// Errors that the monitor has logged.
-    package private(set) var errors: [String] = []
+    /// The reason why the monitor has shut down, if it has.
+    package private(set) var failure: String?
 
     /// - Parameters:
     ///   - now: the time for which the monitor answers; ages are counted from it.
@@ -41,10 +41,8 @@ package final class OfflineEnvironment: Environment {
         _ addresses: EntityAddressVector, completion: @escaping (PeerReachability) -> Void
     ) {}
 
-    package func log(_ level: Int, _ subsystem: LogSubsystem, _ line: @autoclosure () -> String) {
-        if level < 0 { errors.append(line()) }
-    }
+    package func log(_ level: Int, _ subsystem: LogSubsystem, _ line: @autoclosure () -> String) {}
     package func writeClusterLog(_ entries: [LogEntry]) {}
     package func metadata() -> DaemonMetadata { hostMetadata }
-    package func shutDown(_ reason: String) { errors.append(reason) }
+    package func shutDown(_ reason: String) { failure = reason }
 }
