@@ -117,7 +117,10 @@ def add_lost_monitors(site: Site) -> None:
 
 def recover_with_survivor(site: Site) -> None:
     lose(site, "bc")
-    site.follow("a", EMERGENCY, "monmap --only")
+    steps = site.follow("a", EMERGENCY, "monmap --only")
+    start = "systemctl reset-failed ceph-mon@a; systemctl start ceph-mon@a"
+    require(start in steps, "monmap did not say how to start the monitor")
+    site.shell("a", start)
     add_lost_monitors(site)
 
 
