@@ -14,10 +14,17 @@ import Testing
         "ceph-osd or zstd is not installed"),
     .enabled(if: NetworkLab.isPossible, "namespaces need root"))
 struct ArchivePagesTests {
-    /// Code spans that look like commands, but only name a command or a capability.
-    private static let names: Set = ["allow *", "cp -a", "mapbench archive", "monctl follow"]
-    /// The cluster of this test runs 16.2, which lacks this command.
-    private static let tooNew = "ceph osd pool stretch unset POOL RULE SIZE 1"
+    /// Code spans that look like commands, but only name a command or a capability, or quote output.
+    private static let names: Set = [
+        "allow *", "ceph osd down", "cp -a", "mapbench archive", "monctl follow", "rados export",
+        "rbd export",
+        "entity osd.N exists but key does not match", "failed to fetch mon config",
+        "perhaps on the other side", "unobserved FROM TO",
+    ]
+    /// The cluster of this test runs 16.2 without a manager, and so lacks these commands.
+    private static let unavailable: Set = [
+        "ceph osd pool stretch unset POOL RULE SIZE 1", "ceph osd purge N --force", "ceph pg stat",
+    ]
     private static let archive = "/var/lib/ceph-archive"
     private static let query = "monstore-tool \(archive) ask"
 
@@ -49,10 +56,12 @@ struct ArchivePagesTests {
         try stopCluster()
         try recoverManually()
         try continueWithSurvivor()
+        try recoverFromCopies()
         try recoverFromOtherHosts()
         try recoverFromArchive()
         try finishRecovery()
-        let skipped = host.remaining.filter { !Self.names.contains($0.text) && $0.text != Self.tooNew }
+        try letOSDIn()
+        let skipped = host.remaining.filter { !Self.names.union(Self.unavailable).contains($0.text) }
         #expect(skipped.isEmpty, "this test does not run: \(skipped.map { "\($0.page): \($0.text)" })")
     }
 
@@ -75,7 +84,7 @@ struct ArchivePagesTests {
         try host.run("docker run --detach")
         try host.wait(for: "monstore-tool /var/lib/docker/volumes/ceph-archive/_data/cluster ask osd tree")
         try host.shell("systemctl stop container; rm -r /var/lib/docker")
-        let first = "--keyring /var/lib/ceph/mon/ceph-a/keyring"
+        let first = "follow \(Self.archive) --keyring"
         try host.whileRunning(first) { try host.wait(for: "test -s background.out") }
         let shown = try host.take(first).output.map { $0 + "\n" }.joined()
         let figures = /\d+ \([\d.]+ \w*B\)/
@@ -182,17 +191,29 @@ struct ArchivePagesTests {
     }
 
     private func continueWithSurvivor() throws {
-        try host.run("monmap --only a")
+        let start = "systemctl start ceph-mon@a"
+        try host.run("monmap --only a", prints: start)
+        try host.shell(start)
         try expectRecoveredCluster()
         try host.shell(
             "mkdir /run/backup; monctl --keyring /var/lib/ceph/mon/ceph-a/keyring backup --to /run/backup/monitors.backup"
         )
         host.substitutions["/backup/"] = "/run/backup/"
-        for command in ["monitors.backup --into", "--members a="] {
+        for command in ["monitors.backup --into", "--members a=10.0.0.1"] {
             try resetHost()
             try host.shell("rm -r /var/lib/ceph/mon/ceph-a")
             try host.run(command, typing: "y", prints: "quorum a")
         }
+        try resetHost()
+    }
+
+    private func recoverFromCopies() throws {
+        host.substitutions["/copies/"] = "/run/stopped/mon/"
+        host.substitutions["ADDRESS"] = "10.0.0.1"
+        try host.shell("rm -r /var/lib/ceph/mon/ceph-a /etc/ceph/ceph.client.admin.keyring")
+        try host.run("/copies/ceph-a", typing: "y")
+        try host.run("auth get client.admin")
+        try expectRecoveredCluster()
         try resetHost()
     }
 
@@ -232,7 +253,7 @@ struct ArchivePagesTests {
         // The follower starts a new segment, and extracts the events of the old one.
         try host.run("systemctl enable --now ceph-archive")
         try host.wait(for: "ls \(Self.archive)/*.events")
-        try host.run("| grep", prints: "client.nova")
+        try host.run(".events | grep", prints: "client.nova")
     }
 
     private func finishRecovery() throws {
@@ -245,5 +266,26 @@ struct ArchivePagesTests {
         host.substitutions["UUID"] = uuid
         try host.run("ceph config-key set")
         #expect(try host.shell("monctl config-key get dm-crypt/osd/\(uuid)/luks").hasPrefix("lost"))
+    }
+
+    /// Treats osd.0 as an OSD that was kept out, and whose side is unknown.
+    private func letOSDIn() throws {
+        for name in ["osd/ceph-", "ceph-osd@", "osd.", "osd find "] {
+            host.substitutions[name + "1"] = name + "0"
+        }
+        host.substitutions["osd.N"] = "osd.0"
+        let own = try host.run("--op get-osdmap")
+        let epoch = try #require(own.firstMatch(of: /(?m)^epoch (\d+)$/)).1
+        let time = try #require(own.firstMatch(of: /(?m)^modified (\S+)$/)).1
+        let uuid = try #require(own.split(separator: "\n").first)
+        host.substitutions["EPOCH"] = String(epoch)
+        try host.run("ceph osd find", prints: String(uuid), String(time))
+
+        try host.run("ceph osd set noout")
+        try host.run("ceph osd unset noout")
+        try host.run("ceph auth add")
+        try host.wait(for: "monctl osd dump -f json | jq -e '.osds[0].up_from > \(epoch)'")
+        try host.run("ceph auth rm osd.N")
+        try host.shell("! monctl auth get osd.0")
     }
 }
