@@ -29,6 +29,17 @@ struct OrchestratorTests {
             try #require(result.status == 0, "\(result.errorText)")
         }
 
+        /// ceph-mon writes a line of the cluster log to stderr in pieces, so its log thread sometimes writes into that
+        /// line. Such a run cannot show the format of either line, and is repeated.
+        static func ofCephMonitor(_ orchestrator: String) throws -> Run {
+            for _ in 0..<10 {
+                let run = try Run("/usr/bin/ceph-mon", orchestrator)
+                let log = try run.text("run.err")
+                if log.range(of: ".debug [0-9]{4}-", options: .regularExpression) == nil { return run }
+            }
+            throw OwnCluster.Failure(description: "ceph-mon has mixed up its log lines in ten runs")
+        }
+
         /// Finds two consecutive free ports, and returns the first.
         private static func freePair() throws -> UInt16 {
             for _ in 0..<100 {
@@ -60,7 +71,7 @@ struct OrchestratorTests {
     func `the daemon behaves like ceph-mon with an orchestrator's command lines`(_ orchestrator: String)
         throws
     {
-        let original = try Run("/usr/bin/ceph-mon", orchestrator)
+        let original = try Run.ofCephMonitor(orchestrator)
         let own = try Run(Program.built("swift-ceph-mon"), orchestrator)
         for name in ["codes", "made", "owner", "status.out", "run.out", "mkfs.out"] {
             #expect(try own.text(name) == original.text(name), "\(name)")
