@@ -41,6 +41,10 @@ class Switch:
         _ip(self._pid, f"link add {port} mtu {mtu} up master {self.name} type veth peer name eth0 mtu {mtu} netns {pid}")
         _ip(pid, "link set lo up", "link set eth0 up", f"address add {address}/24 dev eth0 nodad")
 
+    def add_tap(self, port: str) -> None:
+        """Adds a tap device to the bridge, for a kernel that runs as a process."""
+        _ip(self._pid, f"tuntap add {port} mode tap", f"link set {port} up master {self.name}")
+
     def disconnect(self, port: str) -> None:
         _ip(self._pid, f"link delete {port}")
 
