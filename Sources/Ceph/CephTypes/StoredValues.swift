@@ -60,7 +60,8 @@ public enum StoredValues {
     }
 
     private static func osdMap(_ key: String) -> (any CephRecord.Type)? {
-        stashed(key, OSDMap.Incremental.self, full: OSDMap.self)
+        if key == BlocklistRenewals.key { return BlocklistRenewals.self }
+        return stashed(key, OSDMap.Incremental.self, full: OSDMap.self)
     }
 
     /// The record type for a key of a service that stores one value per version and occasional full copies.

@@ -69,12 +69,6 @@ public struct AddressTable: Sendable {
         }
     }
 
-    /// Changes the time of an address, if it is present.
-    mutating func update(_ address: EntityAddress, _ time: UTime) {
-        guard let index = find(address, Self.hash(address)) else { return }
-        nodes[Int(index)].time = time
-    }
-
     public mutating func remove(_ address: EntityAddress) {
         let hash = Self.hash(address)
         let bucket = self.bucket(hash)

@@ -97,7 +97,7 @@ extension OSDMap: CephEncodable {
     func osdPartVersion(for features: CephFeatures) -> UInt8 {
         // The newest fields are written for every reader, but only if they are set.
         if allowCrimson || tails.osd.version(after: 12) > 12 { return 12 }
-        if !rangeBlocklist.isEmpty || writesEmptyRangeBlocklist { return 11 }
+        if !rangeBlocklist.isEmpty { return 11 }
         if stretchModeEnabled { return 10 }
         if !features.contains(.serverLuminous) { return 1 }
         if !features.contains(.serverMimic) { return 5 }

@@ -76,8 +76,6 @@ public struct OSDMap: Equatable, Sendable {
     /// Whether the incrementals come from an early 18.2 release, which encoded ``pgUpmapPrimaries`` for every
     /// reader because no feature bit existed for it yet.
     var writesPrimariesForAll = false
-    /// See ``encoded(replacing:)``.
-    var writesEmptyRangeBlocklist = false
     /// The unknown fields that newer releases append.
     var tails = OSDMapTails()
 

@@ -42,8 +42,8 @@ package struct QuorumTerms {
     var mode = QuorumMode.heartbeats
     /// The features that the monmap adopts without a command. Only the leader knows them.
     private(set) var automaticFeatures = MonFeatures()
-    /// Whether every member has announced ``MonitorProgram/blocklistExtensionKey``. Only the leader knows this.
-    package private(set) var canExtendBlocklist = false
+    /// Whether every member has announced ``MonitorProgram/renewalsKey``. Only the leader knows this.
+    package private(set) var keepsBlocklistRenewals = false
 
     init(features: CephFeatures, monFeatures: MonFeatures, release: CephRelease, newestRelease: CephRelease) {
         self.features = features
@@ -79,7 +79,7 @@ package struct QuorumTerms {
         automaticFeatures = votedByAll.subtracting(missingOnSomeHost)
 
         mode = voters.map(\.terms.mode).min() ?? .leases
-        canExtendBlocklist = voters.allSatisfy { $0.metadata[MonitorProgram.blocklistExtensionKey] != nil }
+        keepsBlocklistRenewals = voters.allSatisfy { $0.metadata[MonitorProgram.renewalsKey] != nil }
     }
 
     /// The features of the release and of the monmap that every ceph-mon in the quorum supports too.

@@ -11,8 +11,8 @@ package struct MonitorProgram: Hashable, Sendable {
     /// The metadata key that identifies a monitor as swift-ceph-mon.
     package static let metadataKey = "monitor_program"
 
-    /// The metadata key of a monitor that sends the osdmap of an extended blocklist entry in a form that is safe for managers.
-    package static let blocklistExtensionKey = "monitor_extends_blocklist"
+    /// The metadata key of a monitor that keeps a renewed blocklist entry beyond its time in the osdmap.
+    package static let renewalsKey = "monitor_keeps_renewals"
 
     /// The metadata key with the version of Ceph on a monitor's host. It exists only while that version would upgrade the cluster.
     package static let upgradeKey = "ceph_version_installed"

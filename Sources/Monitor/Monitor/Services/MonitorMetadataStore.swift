@@ -16,7 +16,7 @@ struct MonitorMetadataStore: MonitorComponent {
         values["ceph_release"] = monitor.version.release.name
         if !monitor.member.program.isCephMon {
             values[MonitorProgram.metadataKey] = "swift-ceph-mon"
-            values[MonitorProgram.blocklistExtensionKey] = "true"
+            values[MonitorProgram.renewalsKey] = "true"
         }
         let choice = ReleaseChoice(monitor: monitor)
         values[MonitorProgram.upgradeKey] = choice.installedUpgrade?.short

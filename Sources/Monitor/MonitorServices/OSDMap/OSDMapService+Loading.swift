@@ -16,6 +16,7 @@ extension OSDMapService {
                 "osdmap/last_committed went back to \(lastCommitted) from \(committed.epoch)")
         }
         try pgCreation.loadCreating()
+        try expiries.loadRenewals()
         if committed.epoch == 0 { try storeGuard.loadUnseen() }
         if committed.epoch == 0 || firstCommitted > UInt64(committed.epoch) + 1 { try loadNewestFullMap() }
         while UInt64(committed.epoch) < lastCommitted { try applyNext() }

@@ -46,31 +46,12 @@ extension OSDMapService: OSDBlocklist {
         -> UInt32
     {
         let entries = addresses.addresses.map(blocklistForm).map {
-            (address: $0, expiry: blocklistExpiry(of: $0, isRange: false, requested: until))
+            (address: $0, expiry: expiries.expiry(of: $0, requested: until))
         }
         add(with: service) { draft in
             for entry in entries { draft.blocklist(entry.address, until: entry.expiry) }
         }
         return pending.epoch
-    }
-
-    /// The expiry that an entry gets. An existing entry is never shortened, because another client may rely on it.
-    ///
-    /// An extension sends the full map to every daemon, and each client that breaks a lock of a dead client blocklists it again.
-    /// An entry is therefore kept if it lacks at most a hundredth of the requested time, and at most a minute.
-    func blocklistExpiry(of address: EntityAddress, isRange: Bool, requested: UTime) -> UTime {
-        // Other monitors would pass an extension on as an incremental, which can crash a manager (see ``OSDMapPublisher``).
-        if !context.quorum.terms.canExtendBlocklist,
-            let fixed = committed.blocklistExpiry(of: address, isRange: isRange)
-        {
-            return fixed
-        }
-        guard let existing = pending.next.blocklistExpiry(of: address, isRange: isRange) else {
-            return requested
-        }
-        let duration = max(requested.since(context.latestNow), .zero)
-        let tolerance = min(duration / 100, .seconds(60))
-        return requested.since(existing) <= tolerance ? existing : requested
     }
 
     func blocklistForm(of address: EntityAddress) -> EntityAddress {

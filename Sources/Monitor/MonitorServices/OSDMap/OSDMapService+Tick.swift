@@ -15,7 +15,7 @@ extension OSDMapService {
             return try history.isPruneDue()
         }
         changeWithoutRequest { timeouts.markDownOSDsOut() }
-        changeWithoutRequest(BlocklistCommands(service: self).expireEntries)
+        changeWithoutRequest(expiries.removeExpiredEntries)
         changeWithoutRequest { try snapshots.takePurgedSnaps(dependencies.digest().purgedSnaps) }
         changeWithoutRequest(PoolQuotas(service: self).updateQuotaFlags)
         if !pending.newPGTemp.isEmpty { proposeNow() }

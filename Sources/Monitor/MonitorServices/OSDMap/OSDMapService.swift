@@ -51,6 +51,7 @@ package final class OSDMapService: ServiceState, PaxosService {
     private(set) lazy var overrides = OverrideCleaner(service: self)
     private(set) lazy var pgCreation = PGCreation(service: self)
     private(set) lazy var snapshots = RemovedSnapshots(service: self)
+    private(set) lazy var expiries = BlocklistExpiries(service: self)
     private(set) lazy var drafts = DraftRunner(service: self)
     private(set) lazy var stretch = StretchMode(service: self)
 

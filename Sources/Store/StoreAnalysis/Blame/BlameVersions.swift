@@ -147,7 +147,7 @@ struct BlameVersions {
 // The subject's values in osdmap incrementals and in full maps.
 extension BlameVersions {
     private func touch(_ incremental: OSDMap.Incremental) throws -> BlameTouch? {
-        // An incremental that extends a blocklist entry holds the full map too, but still lists all its changes.
+        // Version 0.11.0 has put the full map into an incremental that renews a blocklist entry, and still listed all its changes.
         let listsChanges = !incremental.newBlocklist.isEmpty || !incremental.newRangeBlocklist.isEmpty
         if incremental.fullMap.readableBytes > 0, !listsChanges {
             var touch = parts(try OSDMap.decode(from: incremental.fullMap))

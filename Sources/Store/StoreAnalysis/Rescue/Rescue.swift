@@ -212,7 +212,7 @@ package struct Rescue {
         (source.newestOSDMap?.epoch ?? 0) < osdMap.epoch
     }
 
-    /// The OSDs' metadata, removed snapshots, and the PGs that are still to be created.
+    /// The OSDs' metadata, removed snapshots, the PGs that are still to be created, and renewed blocklist entries.
     private func writeOSDState(_ apply: (StoreTransaction) throws -> Void) throws {
         let source = inputs.oldWithOSDMap.max {
             ($0.newestOSDMap?.epoch ?? 0) < ($1.newestOSDMap?.epoch ?? 0)
@@ -235,6 +235,10 @@ package struct Rescue {
         }
         var transaction = StoreTransaction()
         transaction.put(StorePrefix.creatingPGs, "creating", creating.encoded(level: release))
+        let renewalsKey = StoreKey(StorePrefix.osdMap, BlocklistRenewals.key)
+        if let renewals = source?.record(renewalsKey, as: BlocklistRenewals.self) {
+            transaction.put(renewalsKey, renewals.encoded())
+        }
         try apply(transaction)
     }
 

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephMessages
 import CephPlacement
-import Consensus
+import MonitorStore
 import NIOCore
 import TestClusters
 import Testing
@@ -17,14 +17,7 @@ import Testing
 
     private let ceph: OSDMapConsole
 
-    init() throws {
-        ceph = try OSDMapConsole(osds: 2, pools: ["p"], release: .tentacle)
-        let metadata: CephMap<String, String> = [
-            MonitorProgram.metadataKey: "swift-ceph-mon", MonitorProgram.blocklistExtensionKey: "true",
-        ]
-        let voter = Voter(ReleaseLimit(of: .own), metadata: metadata)
-        ceph.monitor.member.terms = QuorumTerms(of: [voter], at: .tentacle)
-    }
+    init() throws { ceph = try OSDMapConsole(osds: 2, pools: ["p"], release: .tentacle) }
 
     private func expiries(in map: OSDMap) -> [UTime] {
         map.blocklist.map(\.time) + map.rangeBlocklist.map(\.value)
@@ -54,39 +47,60 @@ import Testing
         try ceph.wait(2)
     }
 
-    @Test func `subscribers get an extension as a full map, and not inside an incremental`() throws {
-        try add(Self.single, seconds: 5)
-        let client = ceph.cluster.session(EntityName(.client, 4100), OSDCluster.addresses(0, 9900))
-        try add(Self.single, seconds: 100)
-        let first = UInt64(ceph.map.epoch - 1)
-        let replies = try ceph.cluster.tell(
-            MMonSubscribe(what: ["osdmap": .init(start: first)]), from: client)
-        let message = try #require(replies.first as? MOSDMap)
-        #expect(Array(message.incrementalMaps.keys) == [ceph.map.epoch - 1])
-        #expect(Array(message.maps.keys) == [ceph.map.epoch])
+    @Test(arguments: [single, range])
+    func `a renewal is an ordinary incremental, as under ceph-mon`(target: String) throws {
+        try add(target, seconds: 5)
+        var followed = ceph.map
+        let listed = expiries(in: followed)
+        try add(target, seconds: 100)
+        let changes = try incremental(ceph.map.epoch)
+        #expect(changes.fullMap.readableBytes == 0)
+        #expect(changes.newBlocklist.count + changes.newRangeBlocklist.count == 1)
+
+        // `apply` has Ceph's rules, so this is the map of an OSD or a peon.
+        try followed.apply(changes)
+        #expect(expiries(in: followed) == listed)
+        #expect(followed.encodedWithCRC(features: changes.encodeFeatures).crc == changes.fullCRC)
     }
 
     @Test(arguments: [single, range])
-    func `an extended entry is in every map until the confirmed time`(target: String) throws {
+    func `a renewed entry stays until its latest expiry, which the list shows`(target: String) throws {
         try add(target, seconds: 5)
-        var followed = ceph.map
-        let status = try add(target, seconds: 100)
-        try ceph.wait(30)
-        let expiry = try #require(expiries(in: ceph.map).first)
-        #expect(status.hasSuffix("until \(expiry) (100 sec)"))
+        try add(target, seconds: 100)
+        let expiry = try #require(try incremental(ceph.map.epoch).listedTimes.first)
+        try add(target, seconds: 10)
+        try ceph.wait(60)
+        #expect(expiries(in: ceph.map).count == 1)
+        #expect(try ceph.output("osd blocklist ls").hasSuffix(" \(expiry)\n"))
+        try ceph.wait(60)
+        #expect(expiries(in: ceph.map).isEmpty)
+        #expect(try ceph.service.value("blocklist_renewals") == nil)
+    }
 
-        // `apply` has Ceph's rules, so this is the map of an OSD or a peon.
-        while followed.epoch < ceph.map.epoch {
-            let changes = try incremental(followed.epoch + 1)
-            try followed.apply(changes)
-            #expect(expiries(in: followed) == [expiry])
-            #expect(followed.encodedWithCRC(features: changes.encodeFeatures).crc == changes.fullCRC)
-        }
-        try ceph.wait(90)
+    @Test(arguments: [single, range]) func `a removal ends the renewal too`(target: String) throws {
+        try add(target, seconds: 5)
+        try add(target, seconds: 1000)
+        try ceph.run("osd blocklist blocklistop=rm \(target)")
+        try add(target, seconds: 5)
+        try ceph.wait(30)
         #expect(expiries(in: ceph.map).isEmpty)
     }
 
-    @Test(arguments: [single, range], [5, 3610])
+    @Test func `a renewal does not apply to an entry that ceph-mon has removed and added again`() throws {
+        try add(Self.single, seconds: 5)
+        try add(Self.single, seconds: 1000)
+        let renewals = try #require(try ceph.service.value("blocklist_renewals"))
+        try ceph.run("osd blocklist blocklistop=rm \(Self.single)")
+        try add(Self.single, seconds: 10)
+        var leftover = StoreTransaction()
+        leftover.put(ceph.service.name, "blocklist_renewals", renewals)
+        try ceph.cluster.environment.memory.apply(leftover)
+        try ceph.monitor.services.load()
+        try ceph.wait(30)
+        #expect(expiries(in: ceph.map).isEmpty)
+    }
+
+    @Test(arguments: [single, range], [5, 3000])
     func `an entry that lasts long enough is kept, and the reply states its expiry`(
         target: String, seconds: Int
     )
@@ -100,7 +114,7 @@ import Testing
         #expect(try incremental(ceph.map.epoch).fullMap.readableBytes == 0)
     }
 
-    @Test func `fencing a daemon extends its entry`() throws {
+    @Test func `fencing a daemon renews its entry`() throws {
         try add(Self.single, seconds: 5)
         try fence(seconds: 1000)
         try ceph.wait(30)
@@ -115,19 +129,8 @@ import Testing
         try ceph.wait(30)
         #expect(ceph.map.blocklist.count == 1)
     }
+}
 
-    @Test func `a full map that removes the last range encodes the empty list`() throws {
-        try add(Self.range, seconds: 1000)
-        try add(Self.single, seconds: 5)
-        let epoch = ceph.map.epoch + 1
-        let removal = CommandArguments(
-            prefix: "osd blocklist", ["range": "range", "blocklistop": "rm", "addr": "10.0.0.0/24"])
-        try fence(seconds: 1000, after: removal)
-        let changes = try incremental(epoch)
-        let map = try OSDMap.decode(from: changes.fullMap)
-        let stored = map.encodedWithCRC(features: changes.encodeFeatures)
-        #expect(map.rangeBlocklist.isEmpty)
-        #expect(stored.crc == changes.fullCRC)
-        #expect(changes.fullMap.readableBytes > stored.bytes.readableBytes)
-    }
+extension OSDMap.Incremental {
+    fileprivate var listedTimes: [UTime] { newBlocklist.values + newRangeBlocklist.values }
 }

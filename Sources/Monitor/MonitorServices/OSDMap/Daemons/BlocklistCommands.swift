@@ -22,19 +22,6 @@ struct BlocklistCommands: OSDMapCommands {
         return .propose(" removed all blocklist entries")
     }
 
-    /// - Returns: whether any entry has expired. An entry that was added again in this round stays until the next one.
-    func expireEntries() -> Bool {
-        let now = context.earliestNow
-        for (address, time) in next.blocklist where time < now && !pending.newBlocklist.contains(address) {
-            draft.unblocklist(address, isRange: false)
-        }
-        for (range, time) in next.rangeBlocklist
-        where time < now && !pending.newRangeBlocklist.contains(range) {
-            draft.unblocklist(range, isRange: true)
-        }
-        return !draft.isEmpty
-    }
-
     private func changeBlocklist(_ call: CommandCall) throws -> RequestOutcome {
         let text = try call.arguments.required("addr")
         let isRange = call.arguments.has("range")
@@ -47,20 +34,21 @@ struct BlocklistCommands: OSDMapCommands {
         switch operation {
         case "add":
             let seconds = try call.arguments.float("expire") ?? settings.blocklistExpiry
-            return add(address, isRange: isRange, seconds: seconds)
+            return try add(address, isRange: isRange, seconds: seconds)
         case "rm": return remove(address, isRange: isRange)
         default: throw CommandError.plain(.invalid)
         }
     }
 
-    /// The reply states the expiry that the map will have, which may be that of an existing entry.
-    private func add(_ address: EntityAddress, isRange: Bool, seconds: Double) -> RequestOutcome {
+    /// The reply states the expiry that is certain, which may be that of an existing entry.
+    private func add(_ address: EntityAddress, isRange: Bool, seconds: Double) throws -> RequestOutcome {
         let now = context.latestNow
         let requested = now.advanced(by: Duration(seconds: seconds))
-        let expiry = service.blocklistExpiry(of: address, isRange: isRange, requested: requested)
-        let remaining = expiry == requested ? seconds : expiry.since(now) / .seconds(1)
+        let expiry = service.expiries.expiry(of: address, requested: requested)
         draft.blocklist(address, isRange: isRange, until: expiry)
-        return .propose("blocklisting \(address) until \(expiry) (\(CephNumber.general(remaining)) sec)")
+        let certain = try service.expiries.certainPart(of: expiry, for: address)
+        let remaining = certain == requested ? seconds : certain.since(now) / .seconds(1)
+        return .propose("blocklisting \(address) until \(certain) (\(CephNumber.general(remaining)) sec)")
     }
 
     private func remove(_ address: EntityAddress, isRange: Bool) -> RequestOutcome {

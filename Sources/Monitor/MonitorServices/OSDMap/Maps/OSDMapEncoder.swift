@@ -30,11 +30,11 @@ final class OSDMapEncoder: OSDMapComponent {
         transaction.put(StorePrefix.creatingPGs, "creating", context.encoded(creating))
         complete(&changes, creating)
         try ReleaseUpgrade(service: service).convertForNewRelease(&changes, creating, into: &transaction)
-        if pending.changesExpiry { try addFullMap(to: &changes) }
         // The quorum members and the OSDs get their map from the incremental, so the leader does too.
         var final = committed
         try final.apply(changes, decodedCrush: changes.crush.readableBytes > 0 ? next.crush : nil)
         encode(final, changes, into: &transaction)
+        service.expiries.encodeRenewals(after: changes, in: final, into: &transaction)
         service.storeGuard.encodeUnseen(into: &transaction)
         encodeHealth(of: final, into: &transaction)
         service.metadataStore.encodeMetadata(into: &transaction)
@@ -50,15 +50,6 @@ final class OSDMapEncoder: OSDMapComponent {
         changes.updateFullFlags(next: next)
         requireCompatibleClients(&changes)
         resetLaggy(&changes)
-    }
-
-    /// Adds the map with the new expiries of blocklist entries. The other fields stay, because monitors and MDS daemons also
-    /// read them as events.
-    private func addFullMap(to changes: inout OSDMap.Incremental) throws {
-        var map = committed
-        try map.apply(changes)
-        map.takeExpiries(from: pending.incremental)
-        changes.fullMap = map.encoded(replacing: committed)
     }
 
     /// Records when OSDs last went up, down, in or out.
@@ -154,6 +145,7 @@ final class OSDMapEncoder: OSDMapComponent {
         decodedEpoch = incremental.epoch
         _ = try proposal.record(CreatingPGs.self, StorePrefix.creatingPGs, "creating")
         _ = try proposal.record(OSDMapManifest.self, service.name, StoredOSDMaps.manifestKey)
+        _ = try proposal.record(BlocklistRenewals.self, service.name, BlocklistRenewals.key)
     }
 
     /// Returns the map that results from a committed incremental, if this monitor proposed it.

@@ -75,11 +75,13 @@ struct OSDMapReadCommands: OSDMapCommands {
     private static func blocklistList(_ prefix: String) -> Command<OSDMapService> {
         read(prefix) { handler, call in
             let committed = handler.committed
-            func text(_ address: EntityAddress, _ time: UTime) -> String { "\(address) \(time)\n" }
-            var reply = call.reply(
-                plain: committed.blocklist.map { text($0.address, $0.time) }.joined()
-                    + committed.rangeBlocklist.map { text($0.key, $0.value) }.joined()
-            ) { formatter in
+            func entry(_ address: EntityAddress, _ listed: UTime) -> (EntityAddress, UTime) {
+                (address, handler.service.expiries.expiry(of: address, listed: listed))
+            }
+            let addresses = committed.blocklist.map { entry($0.address, $0.time) }
+            let ranges = committed.rangeBlocklist.map { entry($0.key, $0.value) }
+            let lines = (addresses + ranges).map { address, time in "\(address) \(time)\n" }
+            var reply = call.reply(plain: lines.joined()) { formatter in
                 func list(_ name: String, _ key: String, _ entries: [(EntityAddress, UTime)]) {
                     formatter.array(name) { list in
                         for (address, time) in entries {
@@ -90,10 +92,10 @@ struct OSDMapReadCommands: OSDMapCommands {
                         }
                     }
                 }
-                list("blocklist", "addr", committed.blocklist.map { ($0.address, $0.time) })
-                list("range_blocklist", "range", committed.rangeBlocklist.map { ($0.key, $0.value) })
+                list("blocklist", "addr", addresses)
+                list("range_blocklist", "range", ranges)
             }
-            reply.status = "listed \(committed.blocklist.count + committed.rangeBlocklist.count) entries"
+            reply.status = "listed \(lines.count) entries"
             return reply
         }
     }

@@ -12,9 +12,6 @@ struct PendingOSDMap {
     /// The CRUSH map that `incremental` does not hold yet.
     private var unencodedCrush: CrushMap?
     private(set) var isEmpty = true
-    /// Whether an entry of the committed blocklist gets another expiry, so that the incremental must hold the full map.
-    private(set) var changesExpiry = false
-    private var addsBlocklistEntry = false
 
     init(after committed: OSDMap, fsid: CephUUID) {
         self.committed = committed
@@ -42,15 +39,7 @@ struct PendingOSDMap {
     /// It is `mutating` only so that its caller does not copy both maps.
     mutating func admits(_ draft: OSDMapDraft) -> Bool {
         guard !isEmpty else { return true }
-        return admitsCrush(of: draft) && admitsBlocklist(of: draft)
-            && incremental.canMerge(draft.incremental, from: committed, to: next)
-    }
-
-    /// OSDs end the watches of newly blocklisted clients at once only after an incremental without a full map.
-    private func admitsBlocklist(of draft: OSDMapDraft) -> Bool {
-        let changes = changesExpiry || committed.hasOtherExpiry(than: draft.incremental)
-        let adds = addsBlocklistEntry || committed.lacksBlocklistEntry(of: draft.incremental)
-        return !(changes && adds)
+        return admitsCrush(of: draft) && incremental.canMerge(draft.incremental, from: committed, to: next)
     }
 
     /// The reply to `osd setcrushmap` states a CRUSH version, which must stand for exactly that map.
@@ -66,9 +55,6 @@ struct PendingOSDMap {
         changes.modified = now
         changes.propagateToTiers(of: next)
         next.amend(by: changes, crush: draft.crush?.normalized)
-        next.takeExpiries(from: changes)
-        if committed.hasOtherExpiry(than: changes) { changesExpiry = true }
-        if committed.lacksBlocklistEntry(of: changes) { addsBlocklistEntry = true }
         // The CRUSH version counts epochs.
         next.crushVersion = min(next.crushVersion, committed.crushVersion &+ 1)
         incremental.merge(changes, from: committed, to: next)
