@@ -19,6 +19,8 @@ public struct CephFeatures: OptionSet, Hashable, Sendable {
     public static let monNames = CephFeatures(bit: 5)
     public static let reconnectSeq = CephFeatures(bit: 6)
     public static let pgID64 = CephFeatures(bit: 9)
+    /// The peer asks again if a one-time subscription has brought only some of the osdmaps. Linux lacks this bit.
+    public static let incSubOSDMap = CephFeatures(bit: 10)
     public static let pgPool3 = CephFeatures(bit: 11)
     public static let osdEnc = CephFeatures(bit: 13)
     public static let serverKraken = CephFeatures(bit: 14, incarnation: 2)

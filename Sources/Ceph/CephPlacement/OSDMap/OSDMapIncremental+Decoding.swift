@@ -74,16 +74,6 @@ extension OSDMap.Incremental: CephDecodable {
         }
     }
 
-    /// Whether an encoded incremental holds a full map. Only its first fields are decoded.
-    package static func holdsFullMap(_ bytes: ByteBuffer) -> Bool {
-        // The envelopes of the incremental and of its client part have six bytes each. Classic encodings have none.
-        var bytes = bytes
-        guard let version = bytes.readBytes(length: 12)?.first, version >= 7 else { return false }
-        var decoder = CephDecoder(bytes)
-        var head = OSDMap.Incremental()
-        return (try? head.decodeHead(&decoder)) != nil && head.fullMap.readableBytes > 0
-    }
-
     private mutating func decodeHead(_ body: inout CephDecoder) throws {
         fsid = try body.decode("fsid")
         epoch = try body.decode("epoch")

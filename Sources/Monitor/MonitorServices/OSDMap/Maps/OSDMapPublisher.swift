@@ -72,19 +72,18 @@ final class OSDMapPublisher: OSDMapComponent {
         guard subscription.next <= UInt64(committed.epoch) else {
             return service.storeGuard.notice(epoch: subscription.next - 1, of: session)
         }
-        var next = UInt64(committed.epoch) + 1
         let first = UInt32(truncatingIfNeeded: subscription.next)
         if first == 0 {
             context.push(try buildLatestFullMap(), to: session)
-        } else if subscription.isOneTime {
-            // The subscriber asks again after each message, so further messages would arrive twice.
+        } else if subscription.isOneTime, session.features.contains(.incSubOSDMap) {
+            // This subscriber asks again after each message, so further messages would arrive twice.
             pushMaps(to: session, from: first)
         } else if try !pushBatch(to: session, from: first) {
-            next = UInt64(session.osdEpoch) + 1
-            scheduleCatchUp()
+            session.subscriptions["osdmap"]?.next = UInt64(session.osdEpoch) + 1
+            return scheduleCatchUp()
         }
         session.subscriptions["osdmap"] =
-            subscription.isOneTime ? nil : Subscription(next: next, isOneTime: false)
+            subscription.isOneTime ? nil : Subscription(next: UInt64(committed.epoch) + 1, isOneTime: false)
     }
 
     /// Sends maps until `osd_map_message_max_bytes` are reached: the messenger closes a connection whose queue is too
@@ -114,7 +113,7 @@ final class OSDMapPublisher: OSDMapComponent {
         }
     }
 
-    /// A message with the incrementals of these epochs, and a full map where there is no incremental
+    /// A message with the incrementals of these epochs, or with the full map if the first epoch has no incremental
     /// (`build_incremental`). The message ends early, after the map that reaches `limit` or `osd_map_message_max_bytes`.
     /// It is encoded again for peers that need older encodings.
     /// - Throws: ``MonitorStartError`` if an epoch is missing that should be there.
@@ -151,34 +150,30 @@ final class OSDMapPublisher: OSDMapComponent {
         guard first <= last else { return message }
         var bytesLeft = min(settings.mapMessageMaxBytes, limit)
         for epoch in max(first, 1)...max(last, 1) {
-            if let incremental = try incremental(epoch), !replacesMap(incremental, of: epoch) {
-                message.incrementalMaps[epoch] = incremental
-                bytesLeft -= incremental.readableBytes
-            } else if let full = try service.history.fullMap(UInt64(epoch)) {
-                message.maps[epoch] = full
-                bytesLeft -= full.readableBytes
-            } else {
-                throw MonitorStartError("osdmap/\(epoch) is not in the store")
+            guard let incremental = try incremental(epoch) else {
+                // Linux skips the full maps of a message in which an incremental applies, so the two never share one.
+                if message.incrementalMaps.isEmpty { message.maps[epoch] = try fullMap(epoch) }
+                break
             }
+            message.incrementalMaps[epoch] = incremental
+            bytesLeft -= incremental.readableBytes
             if bytesLeft <= 0 { break }
         }
         return message
     }
 
-    /// Ceph decodes the full map of an incremental over the CRUSH map that a manager's modules may be reading. The same map is
-    /// safe when it is sent by itself, and OSDs then pass it on in that form.
-    private func replacesMap(_ incremental: ByteBuffer, of epoch: UInt32) -> Bool {
-        epoch > 1 && OSDMap.Incremental.holdsFullMap(incremental)
+    private func fullMap(_ epoch: UInt32) throws -> ByteBuffer {
+        guard let full = try service.history.fullMap(UInt64(epoch)) else {
+            throw MonitorStartError("osdmap/full_\(epoch) is not in the store")
+        }
+        return full
     }
 
     /// A message with only the current full map (`build_latest_full`).
     func buildLatestFullMap() throws -> MOSDMap {
         try cached(.fullMap) {
-            guard let full = try service.history.fullMap(UInt64(committed.epoch)) else {
-                throw MonitorStartError("osdmap/full_\(committed.epoch) is not in the store")
-            }
             var message = emptyMapMessage()
-            message.maps[committed.epoch] = full
+            message.maps[committed.epoch] = try fullMap(committed.epoch)
             return message
         }
     }
@@ -195,12 +190,9 @@ final class OSDMapPublisher: OSDMapComponent {
         guard session.osdEpoch < committed.epoch, epoch <= committed.epoch else { return nil }
         let first = max(epoch, session.osdEpoch + 1)
         guard UInt64(first) >= service.firstCommitted else {
-            guard let full = try service.history.fullMap(service.firstCommitted) else {
-                throw MonitorStartError("osdmap/full_\(service.firstCommitted) is not in the store")
-            }
-            session.osdEpoch = UInt32(truncatingIfNeeded: service.firstCommitted)
             var message = emptyMapMessage()
-            message.maps[session.osdEpoch] = full
+            message.maps[message.oldestMap] = try fullMap(message.oldestMap)
+            session.osdEpoch = message.oldestMap
             return message
         }
         let more =
@@ -210,10 +202,14 @@ final class OSDMapPublisher: OSDMapComponent {
         return message
     }
 
-    /// Sends a session the first message of the maps from an epoch on. The receiver asks for the rest.
+    /// Sends a session the first message of incrementals from an epoch on, after the full map that they need. The receiver
+    /// asks for the rest.
     func pushMaps(to session: Session, from epoch: UInt32) {
         reportingErrors {
-            if let message = try nextMaps(for: session, from: epoch) { context.push(message, to: session) }
+            while let message = try nextMaps(for: session, from: epoch) {
+                context.push(message, to: session)
+                guard message.maps.contains(message.oldestMap) else { break }
+            }
         }
     }
 
