@@ -68,6 +68,7 @@ package final class Monitor {
     private(set) lazy var sessionTable = SessionTable(monitor: self)
     private(set) lazy var formerAddressKeeper = FormerAddressKeeper(monitor: self)
     private(set) lazy var gate = RequestGate(monitor: self)
+    private(set) lazy var writeQueues = WriteQueues(monitor: self)
     private(set) lazy var forwarder = RequestForwarder(monitor: self)
     /// The requests in progress.
     package let operations: OperationTracker

@@ -142,13 +142,11 @@ struct CommandDispatcher: MonitorComponent {
         guard let service = command.service(monitor) else {
             return monitor.settle(request) { try command.handler(monitor, call) }
         }
-        // Only the leader decides on a write, so a peon need not read anything first.
-        if command.kind == .write, monitor.forwarder.admitsAtOnce(write: request) {
-            return monitor.settle(request) { .forward }
+        if command.kind == .write {
+            monitor.gate.pass(write: request, to: service) { try command.handler(monitor, call) }
+        } else {
+            monitor.gate.pass(request, to: service, read: { try command.handler(monitor, call) })
         }
-        monitor.gate.pass(
-            request, to: service, read: { command.kind == .read ? try command.handler(monitor, call) : nil },
-            change: { try command.handler(monitor, call) })
     }
 }
 

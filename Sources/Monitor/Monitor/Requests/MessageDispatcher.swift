@@ -29,7 +29,8 @@ struct MessageDispatcher: MonitorComponent {
     }
 
     func dispatch(_ request: Request) {
-        guard !monitor.gate.isStale(request), !request.hasReply else { return }
+        if monitor.gate.isStale(request) { monitor.finish(request) }
+        guard !request.hasReply else { return }
         // The client may have resent the request to another monitor long ago. Running it now could undo later
         // changes, so it is dropped, as in `PaxosService::dispatch`.
         guard !request.isAbandoned else {

@@ -37,9 +37,17 @@ extension Monitor {
 
     // MARK: Replies
 
+    /// Marks a request as finished, and claims the right to reply. Returns true only on the first call.
+    @discardableResult
+    func finish(_ request: Request) -> Bool {
+        guard request.claimReply() else { return false }
+        writeQueues.remove(request)
+        return true
+    }
+
     /// Sends the one reply to a request, through the forwarding peon if there is one.
     package func reply(to request: Request, _ body: any CephMessage) {
-        guard request.claimReply() else { return }
+        guard finish(request) else { return }
         let envelope = MessageEnvelope(
             body, tid: request.message.tid, source: EntityName(.mon, Int64(rank)))
         if let localReply = request.localReply {
@@ -64,7 +72,7 @@ extension Monitor {
 
     /// Finishes a request that gets no reply, and notifies the forwarding peon if there is one.
     package func endWithoutReply(_ request: Request) {
-        guard request.claimReply(), let proxy = request.session.proxy else { return }
+        guard finish(request), let proxy = request.session.proxy else { return }
         forwarder.sendRoute(nil, for: request, to: proxy)
     }
 }

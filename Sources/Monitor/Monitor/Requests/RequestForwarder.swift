@@ -29,7 +29,6 @@ final class RequestForwarder: MonitorComponent {
     private var lastUnknownMark: UInt64 = 0
     /// On the leader: the requests that peons forwarded in this election epoch.
     private var forwardsSeen = ForwardsSeen()
-    private var heldWrites = HeldWrites()
     /// Whether the requests of earlier quorums have been passed on to this one.
     private var hasResent = false
 
@@ -38,19 +37,19 @@ final class RequestForwarder: MonitorComponent {
 
     init(monitor: Monitor) { self.monitor = monitor }
 
-    func quorumFormed() {
-        forwardsSeen = ForwardsSeen()
-        heldWrites.removeFinished()
-    }
+    func quorumFormed() { forwardsSeen = ForwardsSeen() }
 
-    /// Replies to all commands that are committed. This monitor may not join a quorum again, as after its own removal.
+    /// Replies to all commands that are committed, because this monitor may not join a quorum again, as after its own removal.
+    /// The other commands hold back their clients' later writes until they are resent.
     func quorumEnded() {
         hasResent = false
         releaseReplies(upTo: .max)
-        let committed = routed.filter { $0.value.request.committedMark != nil }.sorted { $0.key < $1.key }
-        for (tid, entry) in committed {
-            let isFinished = answerIfApplied(entry.request)
-            if isFinished { routed[tid] = nil }
+        for (tid, entry) in routed.sorted(by: { $0.key < $1.key }) {
+            if entry.request.committedMark != nil, answerIfApplied(entry.request) {
+                routed[tid] = nil
+            } else {
+                monitor.writeQueues.takeBack(entry.request)
+            }
         }
     }
 
@@ -58,23 +57,18 @@ final class RequestForwarder: MonitorComponent {
 
     // MARK: The peon's side
 
-    /// Decides whether a write goes to the leader without waiting until this monitor is up to date, and records it if not.
-    ///
-    /// A request that was forwarded before must wait, because it may have been executed. So must its client's later writes.
-    func admitsAtOnce(write request: Request) -> Bool {
-        guard !monitor.isLeader else { return false }
-        if monitor.isPeon, hasResent, request.number == nil, !heldWrites.contains(writeOf: request.session) {
-            return true
-        }
-        heldWrites.hold(request)
-        return false
-    }
+    /// Whether a write goes to the leader without waiting until this monitor is up to date. A request that was forwarded before
+    /// must wait, because it may have been executed.
+    func mayForwardAtOnce(_ request: Request) -> Bool { monitor.isPeon && hasResent && request.number == nil }
 
     /// Sends a request to the leader, which replies through this monitor (`forward_request_leader`).
     func forward(_ request: Request) {
         // A request is never forwarded a second hop. The peon that sent it resends it after the next
         // election.
-        guard request.session.proxy == nil else { return }
+        guard request.session.proxy == nil else {
+            monitor.finish(request)
+            return
+        }
         // Messages that only monitors may send are never forwarded on another sender's behalf.
         guard type(of: request.message.body).access.isForwardable else {
             return monitor.endWithoutReply(request)
@@ -83,7 +77,7 @@ final class RequestForwarder: MonitorComponent {
         guard !request.isLocal || request.command == nil else {
             return monitor.gate.refuse(request, CommandError(.again, "this monitor is not the leader"))
         }
-        heldWrites.release(request)
+        monitor.writeQueues.remove(request)
         let tid = number(request)
         request.isForwarded = true
         request.mark("forwarded to mon.\(monitor.leader)", at: environment.monotonicTime)
@@ -154,7 +148,7 @@ final class RequestForwarder: MonitorComponent {
     }
 
     private func relay(_ reply: MessageEnvelope, to request: Request) {
-        guard request.claimReply() else { return }
+        guard monitor.finish(request) else { return }
         if let localReply = request.localReply {
             localReply(reply)
         } else {
@@ -190,7 +184,7 @@ final class RequestForwarder: MonitorComponent {
 
     /// Replies to a forwarded request by asking the peon to send its own copy of the maps (`send_osdmap_first`).
     func leaveMapsToPeon(for request: Request, from epoch: UInt32) {
-        guard let proxy = request.session.proxy, request.claimReply() else { return }
+        guard let proxy = request.session.proxy, monitor.finish(request) else { return }
         sendRoute(nil, for: request, to: proxy, mapsFrom: epoch)
     }
 
@@ -286,7 +280,7 @@ final class RequestForwarder: MonitorComponent {
         guard let mark = request.committedMark else {
             guard number <= lastUnknownMark else { return false }
             // The outcome is unknown, so close the connection and leave the retry to the client.
-            if request.claimReply() { environment.close(request.session.connection) }
+            if monitor.finish(request) { environment.close(request.session.connection) }
             return true
         }
         environment.log(5, .mon, "request \(number) was executed by an earlier leader")

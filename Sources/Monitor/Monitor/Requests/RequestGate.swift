@@ -6,7 +6,7 @@ import MonitorServices
 /// The single path by which a message or command reaches its service and its reply reaches the sender.
 ///
 /// A request that has to wait or be forwarded later takes this path again from the start. It is still
-/// executed only once (``RequestForwarder/answerIfApplied(_:)``) and gets only one reply (`Request.claimReply`).
+/// executed only once (``RequestForwarder/answerIfApplied(_:)``) and gets only one reply (``Monitor/finish(_:)``).
 ///
 /// A waiting request is dropped when its client disconnects, as in Ceph. The client may have resent it to
 /// another monitor, and a late second run could undo newer changes.
@@ -67,6 +67,18 @@ final class RequestGate: MonitorComponent {
         }
     }
 
+    /// Hands a command that writes to its service, after the earlier writes of its session.
+    func pass(write request: Request, to service: any PaxosService, change: () throws -> RequestOutcome) {
+        guard monitor.writeQueues.admits(request) else {
+            // With tickets from now, the queued writes share one confirmation of the quorum.
+            request.readTicket = paxos.reads.ticket(renewing: request.readTicket)
+            return
+        }
+        // Only the leader decides on a write, so a peon need not read anything first.
+        if monitor.forwarder.mayForwardAtOnce(request) { return settle(request) { .forward } }
+        pass(request, to: service, read: { nil }, change: change)
+    }
+
     /// Holds back the reply of a write that commits nothing, because that reply is a read.
     private func confirming(_ request: Request, _ ticket: ReadTicket, _ handle: () throws -> RequestOutcome)
         throws -> RequestOutcome
@@ -106,7 +118,7 @@ final class RequestGate: MonitorComponent {
             case .propose(let answer, let now):
                 propose(request, service, answer, now: now) { [self] in
                     AuditLog(monitor: monitor).finished(request)
-                    if request.hasReplyInValue { _ = request.claimReply() }
+                    if request.hasReplyInValue { monitor.finish(request) }
                     monitor.reply(to: request, answer)
                 }
             }
@@ -139,6 +151,7 @@ final class RequestGate: MonitorComponent {
         _ done: (() throws -> Void)?
     ) {
         guard let service else { return }
+        monitor.writeQueues.remove(request)
         // In a quorum of one there is no peon that could retry the request, so no mark is needed.
         if monitor.quorum.count > 1, let mark = monitor.forwarder.mark(for: request, answer) {
             service.add(mark)

@@ -117,7 +117,8 @@ final class TurnRunner: MonitorComponent {
         }
     }
 
-    /// Makes the requests that this turn wakes run in the order of their arrival. During an election they wait in several queues.
+    /// Makes the reports of daemons that this turn wakes run in the order of their arrival. During an election they wait for
+    /// different events. Commands are ordered by ``WriteQueues``.
     func restoreOrderOfArrival() { mustSortRetries = true }
 
     private func runNext() -> Bool {
@@ -185,5 +186,8 @@ extension Monitor {
     }
 
     /// Queues a waiting request for another attempt, after the requests that are already queued.
-    package func redispatch(_ request: Request) { turns.retry(request) }
+    package func redispatch(_ request: Request) {
+        writeQueues.takeBack(request)
+        turns.retry(request)
+    }
 }

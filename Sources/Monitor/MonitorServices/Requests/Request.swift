@@ -17,6 +17,8 @@ package final class Request {
     /// The number that identifies the request to the leader and in Paxos values.
     package var number: UInt64?
     package var readTicket: ReadTicket?
+    /// For a command that writes: its position in the order in which such commands have arrived.
+    package var writePosition: UInt64?
     /// Whether the request was forwarded to a leader.
     package var isForwarded = false
     /// On the leader: whether the Paxos value carries the reply, which the forwarding peon then sends itself.
