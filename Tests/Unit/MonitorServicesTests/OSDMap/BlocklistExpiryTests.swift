@@ -114,6 +114,14 @@ import Testing
         #expect(try incremental(ceph.map.epoch).fullMap.readableBytes == 0)
     }
 
+    @Test func `a range is refused while an OSD that is up would ignore it`() throws {
+        let service = ceph.service
+        let features = CephFeatures.nautilus.rawValue
+        service.drafts.add { $0.withXInfo(of: 1, in: service.pending.next) { $0.features = features } }
+        let reply = try ceph.ask("osd blocklist blocklistop=add \(Self.range)")
+        #expect(reply.status.hasSuffix("unsupported by: osd.1"))
+    }
+
     @Test func `fencing a daemon renews its entry`() throws {
         try add(Self.single, seconds: 5)
         try fence(seconds: 1000)
