@@ -77,11 +77,12 @@ import Testing
 
     @Test func `only a reply that depends on pending changes waits for their commit`() throws {
         let epoch = world.map.epoch
+        let other = world.session(EntityName(.client, 10), OSDCluster.addresses(10, 9000))
+        let independent = MMonCommand(
+            fsid: world.map.fsid, command: [RoundCommands.setPool("x", "size", "3")])
         world.monitor.turn {
-            send([
-                RoundCommands.removePool("a"), RoundCommands.setPool("a", "size", "3"),
-                RoundCommands.setPool("x", "size", "3"),
-            ])
+            send([RoundCommands.removePool("a"), RoundCommands.setPool("a", "size", "3")])
+            world.monitor.receive(MessageEnvelope(independent), on: other.connection)
             #expect(codes == [-2] && world.map.epoch == epoch)
         }
         try world.environment.advance(by: .seconds(3))
