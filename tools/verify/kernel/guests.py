@@ -69,8 +69,13 @@ class Guest(Processes):
         finally:
             self.processes["console"].send_signal(signal.SIGCONT)
 
-    def console(self) -> str:
+    def _console(self) -> str:
         return (self.directory / "console.out").read_text(errors="replace")
+
+    def last_messages(self) -> str:
+        """Leaves out the lines that each osdmap and each new ticket cause."""
+        lines = [line for line in self._console().splitlines() if not line.endswith((" up", " down", "session established"))]
+        return "\n".join(lines[-15:])
 
     def require_no_crash(self) -> None:
         if self._has_crashed():
@@ -78,4 +83,4 @@ class Guest(Processes):
 
     def _has_crashed(self) -> bool:
         """After a panic, the kernel's process may keep running."""
-        return not self.is_running("console") or "Kernel panic" in self.console()
+        return not self.is_running("console") or "Kernel panic" in self._console()

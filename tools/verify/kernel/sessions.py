@@ -9,7 +9,9 @@ from testbed import Testbed
 
 
 def tickets(bed: Testbed) -> None:
-    """The OSDs check a ticket only when a client connects. They keep three rotating keys, and so accept no ticket of the first key."""
+    """An OSD checks a ticket only when a client connects, so the step forces new connections."""
+    # By then the OSDs, which keep three rotating keys, have dropped the key of the first service tickets. The newest service
+    # tickets were issued after the first monitor tickets had expired.
     seconds = max(4 * SERVICE_TICKET_SECONDS, MONITOR_TICKET_SECONDS + SERVICE_TICKET_SECONDS)
     time.sleep(max(0, bed.attached_at + seconds - time.monotonic()))
     # The kernel closes its connection to an OSD that is down.

@@ -30,8 +30,9 @@ class Testbed:
 
     def attach(self) -> None:
         """Maps an image and mounts the file system in each mode, through the leader."""
-        self.mappings = [Mapping(link, self.new_image(link.mode)) for link in self.links(self.guest)]
-        self.mounts = [Mount(link, self.new_directory(link.mode)) for link in self.links(self.guest)]
+        links = self.links(self.guest)
+        self.mappings = [Mapping(link, self.new_image(f"busy-{number}")) for number, link in enumerate(links)]
+        self.mounts = [Mount(link, self.new_directory(f"busy-{number}")) for number, link in enumerate(links)]
         each(self.clients, lambda client: client.attach())
         self.attached_at = time.monotonic()
         self.write_and_verify()
