@@ -17,7 +17,7 @@ import Testing
         let peon = network[1].member
         let messages = network.messages(MMonElection.self, after: leader.startElection)
         #expect(messages.map(\.op) == [.propose, .propose, .ack, .ack, .victory, .victory])
-        #expect(messages.allSatisfy { ($0.scoring.readableBytes > 0) == (strategy == .connectivity) })
+        #expect(messages.allSatisfy { $0.scoring.readableBytes > 0 })
         #expect((messages.first?.sharing.readableBytes ?? 0 > 0) == (strategy == .connectivity))
         #expect(messages.first { $0.op == .ack }?.metadata == network[1].ownMetadata.values)
         #expect(messages.last?.sharing == network[0].encodedCommandDescriptions)

@@ -35,11 +35,9 @@ extension Elector {
             fsid: member.monmap.fsid, op: op, epoch: epoch, monMap: member.encodedMonMap,
             quorumFeatures: member.program.features.rawValue, monFeatures: member.program.monFeatures,
             monRelease: member.program.newest, strategy: strategy)
-        if strategy == .connectivity {
-            message.scoring = CephEncoder.encode(tracker)
-            // ceph-mon keeps the scores of the candidate that it votes for, and crashes if a proposal has none.
-            if op == .propose { message.sharing = CephEncoder.encode(stableTracker) }
-        }
+        message.scoring = CephEncoder.encode(tracker)
+        // ceph-mon keeps the scores of the candidate that it votes for, and crashes if a proposal has none.
+        if strategy == .connectivity, op == .propose { message.sharing = CephEncoder.encode(stableTracker) }
         return message
     }
 
