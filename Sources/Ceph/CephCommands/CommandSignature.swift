@@ -91,12 +91,12 @@ package struct CommandParameter: Sendable {
     }
 
     func dump(to formatter: inout CephFormatter, for peer: CephFeatures) {
-        let isNew = formatter.release >= .reef && peer.contains(.serverQuincy)
+        let isNew = formatter.release >= .quincy && peer.contains(.serverQuincy)
         for (name, value) in attributes(for: peer) {
-            // These attributes are JSON booleans since release 18. Any other spelling counts as false.
+            // These attributes are JSON booleans since release 17. Any other spelling counts as false.
             if isNew, name == "req" || name == "positional" {
                 formatter.bool(name, value == "true" || value == "True")
-            } else if isNew || formatter.release < .reef || name != "positional" {
+            } else if name != "positional" || peer.contains(.serverQuincy) {
                 formatter.string(name, value)
             }
         }

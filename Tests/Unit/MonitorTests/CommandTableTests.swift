@@ -65,6 +65,27 @@ import Testing
         #expect(luminous.contains(#""strings":"--yes-i-really-mean-it","type":"CephChoices""#))
     }
 
+    @Test(arguments: [CephRelease.pacific, .quincy, .tentacle])
+    func `req is spelled as in the cluster's release, and is a boolean between programs since Quincy`(
+        release: CephRelease
+    ) {
+        func text(_ peer: CephFeatures) -> String {
+            var formatter = CephFormatter(.json, release: release)
+            CommandRegistry.ofMonitor[release].dump(
+                to: &formatter, with: CommandTable.ofManagers[release], for: peer)
+            return formatter.text
+        }
+        #expect(text(.all).contains(#""req":"False""#) == (release == .pacific))
+        #expect(text(.tentacle).contains(#""req":false"#) == (release >= .quincy))
+    }
+
+    @Test func `a client of 16.2 never sees that a manager's parameter is not positional`() {
+        var formatter = CephFormatter(.json, release: .quincy)
+        CommandSignature("orch ps name=refresh,type=CephBool,positional=false").dump(
+            to: &formatter, for: .all)
+        #expect(!formatter.text.contains("positional"))
+    }
+
     @Test func `every handler has a command in the table, and no command has two handlers`() {
         let table = Set(
             CommandTable.all[.pacific].map(\.signature) + CommandTable.all[.newest].map(\.signature))

@@ -112,7 +112,7 @@ extension CommandTable {
          service r print the service map: RGW, rbd-mirror and other registered daemons
         !manager service status
          service r print the last status that each registered service daemon reported
-        !manager config show who:String key:String,req=False
+        !manager config show who:String -quincy:key:String,req=False +quincy:key:String?
          mgr r print the options in effect in a running daemon, or one of them
         !manager config show-with-defaults who:String
          mgr r print every option of a running daemon, also those left at their default
@@ -124,7 +124,8 @@ extension CommandTable {
          mgr r list the drives that a daemon uses
         !manager device ls-by-host host:String
          mgr r list the drives in a host
-        !manager device set-life-expectancy devid:String from:String to:String,req=False
+        !manager device set-life-expectancy devid:String from:String \
+        -quincy:to:String,req=False +quincy:to:String?
          mgr rw record the period in which a drive is expected to fail
          plan: harmless
         !manager device rm-life-expectancy devid:String

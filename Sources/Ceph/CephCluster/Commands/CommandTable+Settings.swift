@@ -59,7 +59,7 @@ extension CommandTable {
         config rm who:String name:String
          config rw delete an option of <who> from the configuration database
          plan: none
-        config get who:String key:String,req=False
+        config get who:String -quincy:key:String,req=False +quincy:key:String?
          config r print the stored options that apply to <who>, or the value of one option
         config dump
          mon r print the whole configuration database
@@ -70,7 +70,7 @@ extension CommandTable {
         config assimilate-conf
          config rw import the ceph.conf given with -i, and print what has to stay in the file
          plan: none
-        config log num:Int,req=False
+        config log -quincy:num:Int,req=False +quincy:num:Int?
          config r print the latest <num> changes to the configuration database
         config reset num:Int,range=0
          config rw roll the configuration database back to version <num> of 'config log'
