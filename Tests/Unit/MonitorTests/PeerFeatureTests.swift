@@ -46,6 +46,16 @@ import Testing
         #expect(CephFeatures().namedRelease(at: .tentacle) == .unknown)
     }
 
+    @Test func `an OSD from before Reef blocks the choice of primaries`() throws {
+        let world = try OSDCluster(osds: 2, release: .reef)
+        _ = try requireReef(world)
+        let service = world.monitor.services.osdMaps
+        let quincy = CephFeatures.all(of: .quincy).rawValue
+        service.drafts.add { $0.withXInfo(of: 1, in: service.pending.next) { $0.features = quincy } }
+        let reply = try world.monitor.ask("osd pg-upmap-primary", ["pgid": .string("1.0"), "id": .int(0)])
+        #expect(reply.status.hasSuffix("unsupported by: osd.1"))
+    }
+
     @Test func `new clients must have the features that the map uses`() throws {
         let world = try OSDCluster(osds: 3, release: .tentacle)
         let service = world.monitor.services.osdMaps

@@ -53,6 +53,20 @@ import Testing
         #expect(monitor.loggedLines.contains { $0.contains("lacks CEPH_FEATURE_OSD_RECOVERY_DELETES") })
     }
 
+    @Test func `an OSD that is three releases older than the monitors stays down`() throws {
+        let cluster = try OSDCluster(osds: 1, release: .tentacle)
+        try cluster.monitor.run("osd down", ["ids": .strings(["0"])])
+        var message = MOSDBoot(
+            heartbeatBackAddresses: OSDCluster.addresses(0, 7200),
+            clusterAddresses: OSDCluster.addresses(0, 6804),
+            heartbeatFrontAddresses: OSDCluster.addresses(0, 7204),
+            features: CephFeatures.all(of: .quincy).rawValue)
+        message.superblock.clusterFSID = cluster.monitor.monmap.fsid
+        try cluster.tell(message, from: cluster.osd(0))
+        #expect(cluster.map.isDown(0))
+        #expect(cluster.monitor.loggedLines.contains { $0.contains("lacks CEPH_FEATURE_SERVER_REEF") })
+    }
+
     @Test(arguments: [false, true]) func `a new OSD is marked in at its boot, unless noin is set`(
         _ isHeld: Bool
     ) throws {

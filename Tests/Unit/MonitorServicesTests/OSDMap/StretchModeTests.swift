@@ -65,6 +65,13 @@ import Testing
         #expect(try enable().contains("only works with 2"))
     }
 
+    @Test func `an OSD without support for stretch mode prevents it`() throws {
+        let service = monitor.services.osdMaps
+        let features = CephFeatures.nautilus.rawValue
+        service.drafts.add { $0.withXInfo(of: 1, in: service.pending.next) { $0.features = features } }
+        #expect(try enable().hasSuffix("unsupported by: osd.1"))
+    }
+
     @Test func `stretch mode keeps its tiebreaker, its strategy and its pool size`() throws {
         #expect(try enable() == "")
         #expect(try enable() == "stretch mode is already engaged")

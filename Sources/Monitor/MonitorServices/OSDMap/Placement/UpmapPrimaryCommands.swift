@@ -9,7 +9,7 @@ struct UpmapPrimaryCommands: OSDMapCommands {
     static let commands: [Command<OSDMapService>] = [
         write("osd pg-upmap-primary") { try $0.setPrimary($1) },
         write("osd rm-pg-upmap-primary") { handler, call in
-            try handler.checkClientsKnowPrimaries()
+            try handler.checkPrimariesAreSupported()
             let pg = try handler.existingPG(call).pg
             // An existing entry can be removed even from an erasure coded pool.
             if handler.next.pgUpmapPrimaries[pg] == nil { try handler.checkIsReplicated(pg) }
@@ -17,13 +17,13 @@ struct UpmapPrimaryCommands: OSDMapCommands {
             return .propose("clear \(pg) pg_upmap_primary mapping")
         },
         write("osd rm-pg-upmap-primary-all") { handler, _ in
-            try handler.checkClientsKnowPrimaries()
+            try handler.checkPrimariesAreSupported()
             for pg in handler.next.pgUpmapPrimaries.keys { handler.draft.removeUpmapPrimary(of: pg) }
             return .propose("cleared all pg_upmap_primary mappings")
         },
     ]
 
-    private func checkClientsKnowPrimaries() throws {
+    private func checkPrimariesAreSupported() throws {
         guard next.requireMinCompatClient >= .reef else {
             throw CommandError(
                 .operationNotPermitted,
@@ -31,6 +31,7 @@ struct UpmapPrimaryCommands: OSDMapCommands {
                     + " pg-upmap-primary. Try 'ceph osd set-require-min-compat-client reef' before using the new"
                     + " interface")
         }
+        try service.checkClusterFeatures(.serverReef)
     }
 
     /// Rejects erasure coded pools: an OSD's position identifies its shard, so changing the primary would swap two.
@@ -41,7 +42,7 @@ struct UpmapPrimaryCommands: OSDMapCommands {
     }
 
     private func setPrimary(_ call: CommandCall) throws -> RequestOutcome {
-        try checkClientsKnowPrimaries()
+        try checkPrimariesAreSupported()
         let (pg, pool) = try existingPG(call)
         try checkIsReplicated(pg)
         let osd = try call.requiredOSD()

@@ -45,6 +45,7 @@ final class StretchCommands {
         let rule = try argument(
             "new_crush_rule", "new crush rule that spreads out copies over multiple sites")
         let bucket = try argument("dividing_bucket", "dividing bucket")
+        try osdMaps.checkClusterFeatures(.stretchMode)
         try osdMaps.stretch.checkPoolsCanStretch(ruleName: rule)
         try checkSites(dividedBy: bucket, tiebreaker: tiebreaker)
         try osdMaps.drafts.apply {
