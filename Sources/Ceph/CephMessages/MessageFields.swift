@@ -42,12 +42,11 @@ extension CephEncoder {
 
     /// Appends a record in at least its 16.2 encoding. The 14.2 encodings exist only for 14.2 stores;
     /// messages use the 16.2 encoding even for a 14.2 peer.
-    mutating func encodeAsPacific(_ value: some CephEncodable) {
+    /// - Parameter release: the sender's release; nil for the newest release that the peer can decode.
+    mutating func record(_ value: some CephEncodable, of release: CephRelease? = nil) {
         let (given, givenLevel) = (features, level)
-        if given.areNautilus {
-            features.formUnion(.serverOctopus)
-            level = .pacific
-        }
+        if given.areNautilus { features.formUnion(.serverOctopus) }
+        level = max(release ?? level, .pacific)
         encode(value)
         (features, level) = (given, givenLevel)
     }

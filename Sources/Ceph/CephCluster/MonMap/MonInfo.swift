@@ -59,13 +59,21 @@ extension MonInfo: CephRecord, TailKeeping {
             if isModern {
                 body.encode(publicAddresses)
             } else {
-                body.encode(publicAddresses.legacy ?? EntityAddress())
+                body.encode(legacyAddress)
             }
             body.integer(priority)
             body.encode(weight, since: .octopus)
             body.encode(crushLocation, since: .pacific)
             body.encode(added, since: .tentacle)
         }
+    }
+
+    /// The address for readers from before Nautilus. A monitor without msgr v1 gets its first address, relabelled as
+    /// v1, because these readers abort if several monitors have a blank address.
+    var legacyAddress: EntityAddress {
+        var address = publicAddresses.legacyOrFront
+        address.rawKind = EntityAddress.Kind.legacy.rawValue
+        return address
     }
 
     private static let versions: RecordVersions = [

@@ -103,16 +103,12 @@ extension MonMap: CephRecord, TailKeeping {
         encoder.integer(epoch)
     }
 
-    private func legacyAddress(_ info: MonInfo?) -> EntityAddress {
-        info?.publicAddresses.legacy ?? EntityAddress()
-    }
-
     private func encodeInstances(into encoder: inout CephEncoder) {
         encoder.integer(UInt16(1))
         encodeHead(into: &encoder)
         encoder.encode(
             ranks.enumerated().map { rank, name in
-                Pair(EntityName(.mon, Int64(rank)), legacyAddress(monitors[name]))
+                Pair(EntityName(.mon, Int64(rank)), monitors[name]?.publicAddresses.legacy ?? EntityAddress())
             })
         encoder.encode(lastChanged)
         encoder.encode(created)
@@ -121,7 +117,7 @@ extension MonMap: CephRecord, TailKeeping {
     private func encodeAddresses(into encoder: inout CephEncoder) {
         encoder.integer(UInt16(2))
         encodeHead(into: &encoder)
-        encoder.encode(monitors.mapValues(legacyAddress))
+        encoder.encode(monitors.mapValues(\.legacyAddress))
         encoder.encode(lastChanged)
         encoder.encode(created)
     }
@@ -129,7 +125,7 @@ extension MonMap: CephRecord, TailKeeping {
     private func encodeBeforeNautilus(into encoder: inout CephEncoder) {
         encoder.versioned(5, compatible: 3) { body in
             encodeHead(into: &body)
-            body.encode(monitors.mapValues(legacyAddress))
+            body.encode(monitors.mapValues(\.legacyAddress))
             body.encode(lastChanged)
             body.encode(created)
             body.encode(persistentFeatures)

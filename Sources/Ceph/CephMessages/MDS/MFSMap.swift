@@ -8,12 +8,13 @@ package struct MFSMap: CephMessage, Equatable {
 
     package var epoch: UInt32
     package var fsMap: FSMap
+    /// The release whose encoding the map has; nil for the newest release that the peer can decode.
+    package var release: CephRelease?
 
-    package init(
-        epoch: UInt32 = 0, fsMap: FSMap = FSMap()
-    ) {
+    package init(epoch: UInt32 = 0, fsMap: FSMap = FSMap(), release: CephRelease? = nil) {
         self.epoch = epoch
         self.fsMap = fsMap
+        self.release = release
     }
 }
 
@@ -25,7 +26,7 @@ extension MFSMap {
 
     package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.integer(epoch)
-        encoder.encodeAsPacific(fsMap)
+        encoder.record(fsMap, of: release)
         return Self.current
     }
 }

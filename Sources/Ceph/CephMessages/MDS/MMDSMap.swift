@@ -15,14 +15,18 @@ package struct MMDSMap: CephMessage, Equatable {
     package var encoded: ByteBuffer
     /// The file system's name.
     package var fsName: String
+    /// The release for which the map is re-encoded if the peer lacks features.
+    package var release = CephRelease.pacific
 
     package init(
-        fsid: CephUUID = .zero, epoch: UInt32 = 0, encoded: ByteBuffer = ByteBuffer(), fsName: String = ""
+        fsid: CephUUID = .zero, epoch: UInt32 = 0, encoded: ByteBuffer = ByteBuffer(), fsName: String = "",
+        release: CephRelease = .pacific
     ) {
         self.fsid = fsid
         self.epoch = epoch
         self.encoded = encoded
         self.fsName = fsName
+        self.release = release
     }
 }
 
@@ -37,7 +41,7 @@ extension MMDSMap {
     package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(fsid)
         encoder.integer(epoch)
-        encoder.encode(Self.map(encoded, for: encoder.features))
+        encoder.encode(map(for: encoder.features))
         encoder.encode(fsName)
         return Self.current
     }
@@ -50,11 +54,11 @@ extension MMDSMap: CustomStringConvertible {
 extension MMDSMap {
     /// Re-encodes the map for a peer that lacks features. Bytes that do not decode as a map are returned
     /// unchanged.
-    private static func map(_ bytes: ByteBuffer, for features: CephFeatures) -> ByteBuffer {
+    private func map(for features: CephFeatures) -> ByteBuffer {
         guard !features.contains([.pgID64, .mdsEnc, .msgAddr2, .serverNautilus]),
-            var map = try? MDSMap.decode(from: bytes)
-        else { return bytes }
+            var map = try? MDSMap.decode(from: encoded)
+        else { return encoded }
         map.completeCompat()
-        return map.encoded(features: features)
+        return map.encoded(features: features, level: release)
     }
 }

@@ -7,11 +7,12 @@ package struct MMgrMap: CephMessage, Equatable {
     package static let access = MessageAccess.nobody
 
     package var map: MgrMap
+    /// The release whose encoding the map has; nil for the newest release that the peer can decode.
+    package var release: CephRelease?
 
-    package init(
-        map: MgrMap = MgrMap()
-    ) {
+    package init(map: MgrMap = MgrMap(), release: CephRelease? = nil) {
         self.map = map
+        self.release = release
     }
 }
 
@@ -21,7 +22,7 @@ extension MMgrMap {
     }
 
     package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
-        encoder.encodeAsPacific(map)
+        encoder.record(map, of: release)
         return Self.current
     }
 }

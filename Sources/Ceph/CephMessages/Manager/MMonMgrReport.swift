@@ -47,9 +47,9 @@ extension MMonMgrReport {
 
     package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
-        encoder.encodeAsPacific(healthChecks)
+        encoder.record(healthChecks)
         encoder.encode(serviceMap)
-        encoder.encodeAsPacific(progressEvents)
+        encoder.record(progressEvents)
         encoder.integer(gid)
         return Self.current
     }

@@ -114,9 +114,9 @@ extension MNVMeofGwMap.Gateway: CephCodable {
             body.versioned(isOld ? 1 : 2, compatible: isOld ? 1 : 2) { list in
                 list.encode(
                     subsystems.mapValues { groups in
-                        let missing = isOld ? max(0, Self.oldGroupCount - groups.states.count) : 0
-                        return MNVMeofGwMap.GroupStates(
-                            groups.states + Array(repeating: .init(), count: missing))
+                        guard isOld else { return groups }
+                        let padded = groups.states + Array(repeating: .init(), count: Self.oldGroupCount)
+                        return MNVMeofGwMap.GroupStates(Array(padded.prefix(Self.oldGroupCount)))
                     })
             }
             body.encode(availability)

@@ -25,7 +25,7 @@ extension MMonHealthChecks {
 
     package func encodePayload(into encoder: inout CephEncoder) -> MessageVersion {
         encoder.encode(paxos)
-        encoder.encodeAsPacific(healthChecks)
+        encoder.record(healthChecks)
         return Self.current
     }
 }

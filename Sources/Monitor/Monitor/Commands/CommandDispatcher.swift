@@ -98,10 +98,17 @@ struct CommandDispatcher: MonitorComponent {
             throw CommandError(.invalid, "forward for noforward command")
         }
         // Commands for a single monitor are accepted only through `ceph tell` or the admin socket.
-        if !call.request.isLocal, command.isTellOnly, call.prefix != "version" {
+        if !call.request.isLocal, command.isTellOnly, !isAlsoClusterCommand(call) {
             throw CommandError(.invalid, "unrecognized command")
         }
         return command
+    }
+
+    /// Whether a command for a single monitor may also arrive as a cluster command. Clients from before Octopus have no
+    /// other way to send `mon_status`.
+    private func isAlsoClusterCommand(_ call: CommandCall) -> Bool {
+        if call.prefix == "mon_status" { return !call.session.features.contains(.serverOctopus) }
+        return call.prefix == "version"
     }
 
     /// Whether a command is rejected as obsolete. Deprecated commands are too if

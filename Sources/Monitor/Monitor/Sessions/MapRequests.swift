@@ -14,6 +14,7 @@ struct MapRequests: MonitorComponent {
         let session = request.session
         if !message.hostname.isEmpty { session.remoteHost = message.hostname }
         environment.log(10, .mon, "\(session.name) subscribes: \(message)")
+        var hasLastingSubscription = false
         for (name, item) in message.what where session.maySubscribe(to: name, at: monitor.release) {
             // A session subscribes to one log level at a time, and the last request wins.
             if ClogType(subscription: name) != nil {
@@ -22,19 +23,20 @@ struct MapRequests: MonitorComponent {
             guard session.subscriptions.count < Self.subscriptionLimit || session.subscriptions[name] != nil
             else { break }
             session.subscribe(to: name, Subscription(next: item.start, isOneTime: item.isOneTime))
+            if !item.isOneTime { hasLastingSubscription = true }
             // An OSD may have been sent a later epoch because a client named it, and now asks for the epochs
             // between.
             if name == "osdmap", UInt64(session.osdEpoch) > item.start { session.osdEpoch = 0 }
         }
-        // Older clients expect to renew their subscriptions.
-        if !session.features.contains(.subscribe2) {
-            let seconds = UInt32(clamping: monitor.tunables.subscribeInterval.components.seconds)
-            monitor.reply(to: request, MMonSubscribeAck(interval: seconds, fsid: monmap.fsid))
-        }
+        // Clients without `MON_STATEFUL_SUB`, which shares its bit with Jewel, expect to renew their subscriptions.
+        let needsAcknowledgement = hasLastingSubscription && !session.features.contains(.serverJewel)
         monitor.atEndOfTurn(.publish) {
             for service in monitor.services.all where service.lastCommitted > 0 {
                 service.checkSubscriptions(of: session)
             }
+            guard needsAcknowledgement else { return }
+            let seconds = UInt32(clamping: monitor.tunables.subscribeInterval.components.seconds)
+            monitor.reply(to: request, MMonSubscribeAck(interval: seconds, fsid: monmap.fsid))
         }
     }
 

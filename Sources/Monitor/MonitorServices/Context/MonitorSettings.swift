@@ -23,4 +23,13 @@ extension MonitorSettings {
         encoder.encode(record)
         return encoder.buffer
     }
+
+    /// Encodes a record for a peer, in this cluster's release.
+    package func encoded(_ record: some CephEncodable, for session: Session) -> ByteBuffer {
+        var encoder = CephEncoder(features: session.features, capacity: 256)
+        // The initializer would take the features of Linux, which end at Nautilus, for those of a 14.2 store.
+        encoder.level = release
+        encoder.encode(record)
+        return encoder.buffer
+    }
 }

@@ -19,7 +19,7 @@ extension MDSMapService {
         guard subscription.next <= UInt64(visible.epoch) else { return }
         switch name {
         case "fsmap":
-            context.push(MFSMap(epoch: visible.epoch, fsMap: visible), to: session)
+            context.push(MFSMap(epoch: visible.epoch, fsMap: visible, release: context.release), to: session)
             advanceSubscription(name, session, UInt64(visible.epoch))
         case "fsmap.user":
             context.push(MFSMapUser(epoch: visible.epoch, fsMap: visible.names), to: session)
@@ -49,7 +49,7 @@ extension MDSMapService {
     func message(_ mdsMap: MDSMap) -> MMDSMap {
         MMDSMap(
             fsid: context.monmap.fsid, epoch: mdsMap.epoch, encoded: context.encoded(mdsMap),
-            fsName: mdsMap.fsName)
+            fsName: mdsMap.fsName, release: context.release)
     }
 
     /// An MDS gets the map of its own file system. A client gets the one that it names, or the default one; nil if

@@ -30,7 +30,10 @@ extension MgrService {
         } else if beacon.isAvailable {
             // The sender believes that it is active. A map without an active manager corrects it.
             environment.log(4, .mon, "mgr.\(beacon.name) thinks it is active but it is not")
-            context.reply(to: request, MMgrMap(map: MgrMap()))
+            var empty = MgrMap()
+            // A manager takes epoch 0 to mean that it has no map yet.
+            empty.epoch = .max
+            context.reply(to: request, MMgrMap(map: empty, release: context.release))
         } else if pending.activeGID == 0, !pending.isDown {
             activate(beacon)
         } else {

@@ -9,7 +9,7 @@ extension MgrService {
     /// Sends a session the manager map and the digests that it lacks (`check_sub`).
     package func checkSubscriptions(of session: Session) {
         if var subscription = session.subscriptions["mgrmap"], subscription.next <= UInt64(map.epoch) {
-            context.push(MMgrMap(map: map), to: session)
+            context.push(MMgrMap(map: map, release: context.release), to: session)
             subscription.next = UInt64(map.epoch) + 1
             session.subscriptions["mgrmap"] = subscription.isOneTime ? nil : subscription
         }

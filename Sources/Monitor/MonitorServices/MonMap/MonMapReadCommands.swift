@@ -30,7 +30,7 @@ struct MonMapReadCommands: MonMapCommands {
             let map = try handler.map(call)
             return CommandReply(
                 status: "got monmap epoch \(map.epoch)",
-                output: handler.context.encoded(map, features: call.session.features))
+                output: handler.context.encoded(map, for: call.session))
         },
         read("mon feature ls") { handler, call in
             let withValues = try call.arguments.boolOrString("with_value")

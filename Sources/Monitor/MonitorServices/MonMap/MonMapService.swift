@@ -113,8 +113,7 @@ package final class MonMapService: ServiceState, PaxosService {
 
     /// Sends the monmap (`send_latest_monmap`).
     package func send(to session: Session) {
-        context.push(
-            MMonMap(monMap: context.encoded(context.monmap, features: session.features)), to: session)
+        context.push(MMonMap(monMap: context.encoded(context.monmap, for: session)), to: session)
     }
 
     package func shouldStashFull() -> Bool { false }

@@ -102,7 +102,9 @@ import Testing
         try send(beacon("x", gid: 4100), from: first)
         try send(beacon("y", gid: 4200, available: true), from: second)
         let told = environment.sent.filter { $0.connection == second.connection }
-        #expect((told.last?.message.body as? MMgrMap)?.map == MgrMap())
+        var expected = MgrMap()
+        expected.epoch = .max
+        #expect((told.last?.message.body as? MMgrMap)?.map == expected)
     }
 
     @Test func `subscribers get each new map, and managers get the health digest`() throws {
