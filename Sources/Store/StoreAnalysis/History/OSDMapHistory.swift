@@ -191,6 +191,12 @@ extension OSDMap.Incremental {
         for pg in oldPGUpmap where !old.pgUpmap.contains(pg) {
             list.add("pg_upmap of \(pg) removed before it was there")
         }
+        // Whether a renewal takes effect depends on the monitors. Version 0.11.0 has put its renewals into a full map.
+        for (address, until) in Array(newBlocklist) + Array(newRangeBlocklist) {
+            guard fullMap.readableBytes == 0, let listed = old.listedExpiry(of: address), listed < until
+            else { continue }
+            list.add("renewal of blocklist entry \(address) until \(until) requested")
+        }
         return list.lines
     }
 }

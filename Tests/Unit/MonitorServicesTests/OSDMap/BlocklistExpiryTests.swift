@@ -1,6 +1,7 @@
 import CephEncoding
 import CephMessages
 import CephPlacement
+import Consensus
 import MonitorStore
 import NIOCore
 import TestClusters
@@ -17,7 +18,18 @@ import Testing
 
     private let ceph: OSDMapConsole
 
-    init() throws { ceph = try OSDMapConsole(osds: 2, pools: ["p"], release: .tentacle) }
+    init() throws {
+        ceph = try OSDMapConsole(osds: 2, pools: ["p"], release: .tentacle)
+        elect(withCephMon: false)
+    }
+
+    private func elect(withCephMon: Bool) {
+        let own: CephMap<String, String> = [
+            MonitorProgram.metadataKey: "swift-ceph-mon", MonitorProgram.renewalsKey: "true",
+        ]
+        let voter = Voter(ReleaseLimit(of: .own), metadata: withCephMon ? [:] : own)
+        ceph.monitor.member.terms = QuorumTerms(of: [voter], at: .tentacle)
+    }
 
     private func expiries(in map: OSDMap) -> [UTime] {
         map.blocklist.map(\.time) + map.rangeBlocklist.map(\.value)
@@ -112,6 +124,38 @@ import Testing
         #expect(status.contains("until \(expiry) "))
         #expect(expiries(in: ceph.map) == [expiry])
         #expect(try incremental(ceph.map.epoch).fullMap.readableBytes == 0)
+    }
+
+    @Test(arguments: [single, range]) func `next to ceph-mon, no entry is renewed`(target: String) throws {
+        elect(withCephMon: true)
+        try add(target, seconds: 10)
+        try add(target, seconds: 1000)
+        try ceph.wait(30)
+        #expect(expiries(in: ceph.map).isEmpty)
+    }
+
+    @Test(arguments: [single, range])
+    func `after ceph-mon has joined, a renewed entry stays, but the list promises only its first expiry`(
+        target: String
+    ) throws {
+        try add(target, seconds: 5)
+        try add(target, seconds: 1000)
+        elect(withCephMon: true)
+        try ceph.wait(30)
+        let listed = try #require(expiries(in: ceph.map).first)
+        #expect(try ceph.output("osd blocklist ls").hasSuffix(" \(listed)\n"))
+    }
+
+    @Test(arguments: [single, range])
+    func `next to ceph-mon, adding an entry whose first expiry has passed replaces it`(target: String) throws
+    {
+        try add(target, seconds: 5)
+        try add(target, seconds: 100)
+        try ceph.wait(30)
+        elect(withCephMon: true)
+        let status = try add(target, seconds: 1000)
+        let listed = try #require(expiries(in: ceph.map).first)
+        #expect(status.hasSuffix("until \(listed) (1000 sec)"))
     }
 
     @Test func `a range is refused while an OSD that is up would ignore it`() throws {

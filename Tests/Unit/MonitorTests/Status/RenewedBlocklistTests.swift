@@ -63,6 +63,14 @@ import Testing
         #expect(entries(of: monitor) == 0)
     }
 
+    @Test func `the history names a renewal`() throws {
+        let (monitor, environment) = try TestEnvironment.newCluster()
+        for seconds in [20.0, 200] { _ = try monitor.ask("osd blocklist", Self.entry(seconds: seconds)) }
+        var changes: [String] = []
+        try StoreHistory(reader: environment.store).forEach { changes += $0.changes }
+        #expect(changes.count { $0.hasPrefix("renewal of blocklist entry 10.0.0.1:0/5 until ") } == 1)
+    }
+
     @Test func `a store that is rescued from a monitor's store keeps the renewal`() throws {
         let (old, oldEnvironment) = try TestEnvironment.newCluster()
         for seconds in [20.0, 200] { _ = try old.ask("osd blocklist", Self.entry(seconds: seconds)) }
@@ -78,6 +86,14 @@ import Testing
     @Test func `a renewed entry holds until its new expiry under another leader`() throws {
         let quorum = try SteppedQuorum(settings: [:])
         for seconds in [40.0, 200] { try quorum.run("osd blocklist", Self.entry(seconds: seconds)) }
+        let lists = try quorum.monitors.map { monitor in
+            var output = ""
+            let command = CommandArguments(prefix: "osd blocklist ls")
+            monitor.execute(command, session: .localAdministrator) { output = String(buffer: $0.output) }
+            try quorum.advance(seconds: 1)
+            return output
+        }
+        #expect(Set(lists).count == 1)
         quorum.isolated = 0
         try quorum.advance(seconds: 150)
         try #require(quorum.monitors[1].isLeader)

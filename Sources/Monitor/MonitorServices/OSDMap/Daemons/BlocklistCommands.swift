@@ -43,10 +43,16 @@ struct BlocklistCommands: OSDMapCommands {
     /// The reply states the expiry that is certain, which may be that of an existing entry.
     private func add(_ address: EntityAddress, isRange: Bool, seconds: Double) throws -> RequestOutcome {
         let now = context.latestNow
+        let fixed = service.expiries.fixedExpiry(of: address)
+        if let fixed, fixed < now {
+            // The next leader could remove this entry at once, so a new entry must replace it.
+            if next.listedExpiry(of: address) != nil { draft.unblocklist(address, isRange: isRange) }
+            throw Retry.whenCommitted
+        }
         let requested = now.advanced(by: Duration(seconds: seconds))
         let expiry = service.expiries.expiry(of: address, requested: requested)
         draft.blocklist(address, isRange: isRange, until: expiry)
-        let certain = try service.expiries.certainPart(of: expiry, for: address)
+        let certain = fixed ?? expiry
         let remaining = certain == requested ? seconds : certain.since(now) / .seconds(1)
         return .propose("blocklisting \(address) until \(certain) (\(CephNumber.general(remaining)) sec)")
     }

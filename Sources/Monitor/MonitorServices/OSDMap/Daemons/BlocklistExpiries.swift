@@ -32,30 +32,30 @@ final class BlocklistExpiries: OSDMapComponent {
         }
     }
 
-    /// The time at which a committed entry ends.
-    /// - Parameter listed: the entry's expiry in the osdmap.
-    func expiry(of address: EntityAddress, listed: UTime) -> UTime {
-        renewals.expiry(of: address, listed: listed)
-    }
-
-    /// The expiry that an added entry gets. An existing entry is never shortened, because another client may rely on it.
+    /// The expiry that an added entry gets. An existing entry is never shortened, because another client may rely on it. It is
+    /// renewed only if the renewal would survive a change of leader.
     func expiry(of address: EntityAddress, requested: UTime) -> UTime {
         guard let listed = next.listedExpiry(of: address) else { return requested }
-        return max(requested, pendingExpiry(of: address) ?? expiry(of: address, listed: listed))
+        let existing = pendingExpiry(of: address) ?? renewals.expiry(of: address, listed: listed)
+        return fixedExpiry(of: address) == nil ? max(requested, existing) : existing
     }
 
-    /// The part of an added entry's expiry that holds under every monitor that may lead.
-    func certainPart(of expiry: UTime, for address: EntityAddress) throws -> UTime {
-        guard let listed = committed.listedExpiry(of: address) else { return expiry }
-        return try allMonitorsKeepRenewals() ? expiry : listed
+    /// The expiry in the committed osdmap, if a monitor that may lead would remove the entry then, in spite of a renewal.
+    func fixedExpiry(of address: EntityAddress) -> UTime? {
+        guard let listed = committed.listedExpiry(of: address) else { return nil }
+        return allMonitorsKeepRenewals ? nil : listed
     }
+
+    /// The committed renewals that hold under every monitor that may lead.
+    var certainRenewals: BlocklistRenewals { allMonitorsKeepRenewals ? renewals : BlocklistRenewals() }
 
     /// - Returns: whether any entry has expired.
     func removeExpiredEntries() -> Bool {
         let now = context.earliestNow
         func hasExpired(_ address: EntityAddress, _ listed: UTime) -> Bool {
             // An entry that was added in this round stays until the next one.
-            listed < now && expiry(of: address, listed: listed) < now && pendingExpiry(of: address) == nil
+            guard listed < now, pendingExpiry(of: address) == nil else { return false }
+            return renewals.expiry(of: address, listed: listed) < now
         }
         for (address, listed) in next.blocklist where hasExpired(address, listed) {
             draft.unblocklist(address, isRange: false)
@@ -70,11 +70,12 @@ final class BlocklistExpiries: OSDMapComponent {
         pending.newBlocklist[address] ?? pending.newRangeBlocklist[address]
     }
 
-    /// The members have reported with their votes. A monitor outside the quorum may return, so its last report counts too.
-    private func allMonitorsKeepRenewals() throws -> Bool {
-        guard context.quorum.terms.keepsBlocklistRenewals else { return false }
-        let reports = try MonitorMetadata.stored(in: store).monitors
-        let absent = context.monmap.ranks.indices.filter { !context.quorum.members.contains($0) }
-        return absent.allSatisfy { reports[Int32(clamping: $0)]?[MonitorProgram.renewalsKey] != nil }
+    /// The leader knows the members from their votes. Every other monitor counts with its last report, also one that is down.
+    private var allMonitorsKeepRenewals: Bool {
+        let voters = context.quorum.isLeader ? context.quorum.members : []
+        guard voters.isEmpty || context.quorum.terms.keepsBlocklistRenewals else { return false }
+        let others = context.monmap.ranks.indices.filter { !voters.contains($0) }
+        guard let reports = try? MonitorMetadata.stored(in: store).monitors else { return false }
+        return others.allSatisfy { reports[Int32(clamping: $0)]?[MonitorProgram.renewalsKey] != nil }
     }
 }

@@ -75,8 +75,9 @@ struct OSDMapReadCommands: OSDMapCommands {
     private static func blocklistList(_ prefix: String) -> Command<OSDMapService> {
         read(prefix) { handler, call in
             let committed = handler.committed
+            let renewals = handler.service.expiries.certainRenewals
             func entry(_ address: EntityAddress, _ listed: UTime) -> (EntityAddress, UTime) {
-                (address, handler.service.expiries.expiry(of: address, listed: listed))
+                (address, renewals.expiry(of: address, listed: listed))
             }
             let addresses = committed.blocklist.map { entry($0.address, $0.time) }
             let ranges = committed.rangeBlocklist.map { entry($0.key, $0.value) }
