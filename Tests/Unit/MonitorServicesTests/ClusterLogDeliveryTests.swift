@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
 import MonitorStore
@@ -79,6 +80,17 @@ import Testing
         try bench.store { $0.put(.lastCommitted(log.name), version: missing) }
         let error = #expect(throws: (any Error).self) { try log.refresh() }
         #expect(error.map { "\($0)" }?.contains("logm/\(missing) is not in the store") == true)
+    }
+
+    @Test(arguments: [(900, 500), (400, 400)] as [(UInt64, UInt64)])
+    func `a trim keeps the versions that the stored summary does not cover`(summary: UInt64, target: UInt64)
+        throws
+    {
+        let bench = try cluster()
+        let log = bench.services.log
+        log.lastCommitted = 1000
+        try bench.store { $0.put(StoreKey(log.name, StoreKeyName.fullLatest), version: summary) }
+        #expect(try log.trimTarget() == target)
     }
 
     @Test func `a missing version that the summary covers only leaves a gap in the log files`() throws {

@@ -125,7 +125,8 @@ package final class LogService: ServiceState, PaxosService {
 
     package func trimTarget() throws -> UInt64 {
         let kept: UInt64 = context.options.int(.mon_max_log_epochs)
-        return lastCommitted > kept ? lastCommitted - kept : 0
+        // A start replays the versions after the last summary, which may be older than a limit that was just lowered.
+        return min(lastCommitted > kept ? lastCommitted - kept : 0, try number(StoreKeyName.fullLatest))
     }
 
     /// Log lines are not urgent; Ceph's proposal interval of one second is soon enough.
