@@ -32,17 +32,19 @@ import Testing
 
     private var updates: [MKVData] { cluster.environment.sent.compactMap { $0.message.body as? MKVData } }
 
-    @Test func `a subscriber gets the keys with its prefix, and then only their changes`() throws {
+    @Test func `a subscriber gets the keys with its prefix, and then their changes in every version`() throws
+    {
         subscribe("kv:a/", isOneTime: false)
         try set("b/2")
         try cluster.monitor.run("config-key rm", ["key": "a/1"])
         try set("a/3")
         let value = ByteBuffer(string: "v")
-        #expect(updates.map(\.values) == [["a/1": value, "a/2": value], ["a/1": nil], ["a/3": value]])
+        #expect(updates.map(\.values) == [["a/1": value, "a/2": value], [:], ["a/1": nil], ["a/3": value]])
         #expect(
-            updates.map(\.isIncremental) == [false, true, true] && updates.allSatisfy { $0.prefix == "a/" })
+            updates.map(\.isIncremental) == [false, true, true, true]
+                && updates.allSatisfy { $0.prefix == "a/" })
         let first = try #require(updates.first?.version)
-        #expect(updates.map(\.version) == [first, first + 2, first + 3])
+        #expect(updates.map(\.version) == [first, first + 1, first + 2, first + 3])
     }
 
     @Test(arguments: ["kv:none/", "config"]) func `a one-time subscription ends with its answer`(

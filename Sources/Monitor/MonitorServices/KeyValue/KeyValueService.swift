@@ -146,7 +146,9 @@ package final class KeyValueService: ServiceState, PaxosService {
         } catch {
             return environment.log(0, .mon, "cannot serve subscription \(name): \(error)")
         }
-        if !update.isIncremental || !update.values.isEmpty { context.push(update, to: session) }
+        // An empty update advances the version from which a manager subscribes after a reconnect. With a trimmed version,
+        // the manager would get the full list instead, and it ignores an empty list and keeps the removed keys.
+        context.push(update, to: session)
         session.subscriptions[name] =
             subscription.isOneTime ? nil : Subscription(next: lastCommitted + 1, isOneTime: false)
     }
