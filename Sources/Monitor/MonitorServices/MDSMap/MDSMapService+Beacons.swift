@@ -61,7 +61,9 @@ extension MDSMapService {
     /// Sends an empty map, which tells an MDS that it was removed and makes it respawn. The map names no file system,
     /// because that is no longer known.
     private func sendNullMap(to request: Request) {
-        context.reply(to: request, message(MDSMap.null))
+        var reply = message(MDSMap.null)
+        reply.fsName = ""
+        context.reply(to: request, reply)
     }
 
     // MARK: Changes

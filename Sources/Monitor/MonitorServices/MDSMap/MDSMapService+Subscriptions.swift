@@ -45,11 +45,11 @@ extension MDSMapService {
         }
     }
 
-    /// The message that carries a file system's map.
+    /// The message that carries a file system's map. Since 18.2, its separate field for the name stays empty.
     func message(_ mdsMap: MDSMap) -> MMDSMap {
         MMDSMap(
             fsid: context.monmap.fsid, epoch: mdsMap.epoch, encoded: context.encoded(mdsMap),
-            fsName: mdsMap.fsName, release: context.release)
+            fsName: context.release < .reef ? mdsMap.fsName : "", release: context.release)
     }
 
     /// An MDS gets the map of its own file system. A client gets the one that it names, or the default one; nil if

@@ -292,8 +292,10 @@ import Testing
 
         try newFileSystem()
         #expect(cluster.last(MFSMapUser.self, to: client)?.fsMap.filesystems == [1: "a"])
-        #expect(cluster.last(MMDSMap.self, to: client)?.fsName == "a")
-        #expect(cluster.last(MMDSMap.self, to: server)?.fsName == "a")
+        for session in [client, server] {
+            let message = try #require(cluster.last(MMDSMap.self, to: session))
+            #expect(try MDSMap.decode(from: message.encoded).fsName == "a")
+        }
         #expect(client.subscriptions["mdsmap.9"]?.next == 0)
         let count = cluster.environment.sent.count
         cluster.service.publish(to: cluster.monitor.sessions)
