@@ -163,11 +163,15 @@ extension NVMeofService {
         return reply
     }
 
-    /// Only some beacons are answered: maps come by subscription.
+    /// Only some beacons are answered: maps come by subscription. The first one after an election is, because a gateway exits
+    /// if it hears nothing for long, and an election loses the uncommitted count.
     private func acknowledgement(of beacon: MNVMeofGwBeacon) -> MNVMeofGwMap? {
         let (key, name) = (beacon.group, beacon.gateway)
         let interval = UInt16(clamping: max(1, context.options.int(.mon_nvmeofgw_beacons_till_ack) as Int64))
-        let index = pending.groups[key]?.gateways[name]?.beaconIndex ?? 0
+        let id = GatewayID(group: key, name: name)
+        let hasReported = leaderStates[id]?.hasReported == true
+        let index = hasReported ? pending.groups[key]?.gateways[name]?.beaconIndex ?? 0 : 0
+        leaderStates[id, default: LeaderState()].hasReported = true
         pending.groups[key]?.gateways[name]?.beaconIndex = index &+ 1
         guard index % interval == 0, pending.groupEpochs[key] == map.groupEpochs[key] else { return nil }
         return message(for: name, key, of: map)

@@ -27,6 +27,8 @@ package final class NVMeofService: ServiceState, PaxosService {
         /// The time before which the gateway does not get its ANA group back (`mon_nvmeofgw_failback_delay`).
         var failbackAfter: Duration?
         var sequence = BeaconSequence()
+        /// Whether the gateway has reported itself available since the last election.
+        var hasReported = false
     }
 
     /// The committed map.
