@@ -23,6 +23,8 @@ final class DirectClient: Dispatcher {
         var nonce: UInt32?
         /// The addresses that a daemon announces. The client does not listen there.
         var addresses: EntityAddressVector?
+        /// The features that the client announces.
+        var features = CephFeatures.own
 
         /// The identity of `client.admin`.
         static func admin(of cluster: OwnCluster) throws -> Identity {
@@ -40,8 +42,8 @@ final class DirectClient: Dispatcher {
         var isOpen = false
         var hasEnded = false
         var lastTID: UInt64 = 1000
-        var waiting: [UInt64: CheckedContinuation<MMonCommandAck?, Never>] = [:]
-        var answers: [any CephMessage] = []
+        var waiting: [UInt64: CheckedContinuation<(any CephMessage)?, Never>] = [:]
+        var answers: [MessageEnvelope] = []
     }
 
     static let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
@@ -78,9 +80,10 @@ final class DirectClient: Dispatcher {
     /// Connects a client that the monitor must accept. A monitor refuses logins while it has no quorum or no global ids, so this
     /// retries as librados does.
     static func admitted(_ identity: Identity, to address: EntityAddress) async throws -> DirectClient {
-        for _ in 0..<20 {
+        var timeout = Timeout(30)
+        while !timeout.isOver() {
             if let client = await connected(identity, to: address) { return client }
-            try await Task.sleep(for: .milliseconds(500))
+            try await Task.sleep(for: .milliseconds(100))
         }
         throw OwnCluster.Failure(description: "\(identity.entity) cannot connect to \(address)")
     }
@@ -90,6 +93,7 @@ final class DirectClient: Dispatcher {
             name: EntityName(identity.says, identity.says == .client ? -1 : identity.number),
             nonce: identity.nonce ?? .random(in: 1...UInt32.max), policies: .client, authClient: auth)
         configuration.readyTimeout = limit
+        configuration.policies.standard.supported = identity.features
         let made = Messenger(group: group, configuration: configuration, dispatcher: self)
         messenger.withLockedValue { $0 = made }
         if let addresses = identity.addresses { made.announce(addresses) }
@@ -113,15 +117,18 @@ final class DirectClient: Dispatcher {
     var globalID: UInt64 { auth.globalID }
 
     /// The messages received since the last call, except replies to ``command(_:of:within:)``.
-    func takeAnswers() -> [any CephMessage] {
+    func takeAnswers() -> [any CephMessage] { takeMessages().map(\.body) }
+
+    /// Like ``takeAnswers()``, with each message's header and bytes.
+    func takeMessages() -> [MessageEnvelope] {
         state.withLockedValue { state in
             defer { state.answers = [] }
             return state.answers
         }
     }
 
-    func send(_ message: any CephMessage) {
-        state.withLockedValue { $0.connection }?.send(MessageEnvelope(message, tid: 1))
+    func send(_ message: any CephMessage, tid: UInt64 = 1) {
+        state.withLockedValue { $0.connection }?.send(MessageEnvelope(message, tid: tid))
     }
 
     /// - Parameter cluster: the cluster's fsid.
@@ -130,6 +137,23 @@ final class DirectClient: Dispatcher {
         _ json: String, input: ByteBuffer = ByteBuffer(), of cluster: CephUUID,
         within limit: TimeAmount = .seconds(5)
     ) async -> MMonCommandAck? {
+        await reply(within: limit) { _ in MMonCommand(fsid: cluster, command: [json], data: input) }
+            as? MMonCommandAck
+    }
+
+    /// The oldest and the newest version of a map.
+    func versions(of map: String) async throws -> MMonGetVersionReply {
+        let reply = await reply(within: .seconds(60)) { MMonGetVersion(handle: $0, what: map) }
+        guard let reply = reply as? MMonGetVersionReply else {
+            throw OwnCluster.Failure(description: "\(identity.entity) gets no version of the \(map)")
+        }
+        return reply
+    }
+
+    /// - Parameter request: makes the request for a transaction id.
+    private func reply(
+        within limit: TimeAmount, to request: (UInt64) -> any CephMessage
+    ) async -> (any CephMessage)? {
         await withCheckedContinuation { waiting in
             let (connection, tid) = state.withLockedValue { state -> (Connection?, UInt64) in
                 guard !state.hasEnded else { return (nil, 0) }
@@ -138,14 +162,13 @@ final class DirectClient: Dispatcher {
                 return (state.connection, state.lastTID)
             }
             guard let connection else { return waiting.resume(returning: nil) }
-            let command = MMonCommand(fsid: cluster, command: [json], data: input)
-            connection.send(MessageEnvelope(command, tid: tid))
+            connection.send(MessageEnvelope(request(tid), tid: tid))
             group.next().scheduleTask(in: limit) { self.answered(tid, nil) }
         }
     }
 
-    private func answered(_ tid: UInt64, _ ack: MMonCommandAck?) {
-        state.withLockedValue { $0.waiting.removeValue(forKey: tid) }?.resume(returning: ack)
+    private func answered(_ tid: UInt64, _ reply: (any CephMessage)?) {
+        state.withLockedValue { $0.waiting.removeValue(forKey: tid) }?.resume(returning: reply)
     }
 
     private func opened(_ isOpen: Bool) {
@@ -183,8 +206,8 @@ final class DirectClient: Dispatcher {
             return authenticate(reply, exchange, connection)
         }
         let isAwaited = state.withLockedValue { $0.waiting[message.tid] != nil }
-        if isAwaited, let ack = message.body as? MMonCommandAck { return answered(message.tid, ack) }
-        state.withLockedValue { $0.answers.append(message.body) }
+        if isAwaited { return answered(message.tid, message.body) }
+        state.withLockedValue { $0.answers.append(message) }
     }
 
     private func authenticate(

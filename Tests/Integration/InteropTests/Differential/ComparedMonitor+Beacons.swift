@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import CephPlacement
 
 // The beacons of MDS daemons, managers and NVMe-oF gateways. Each is built from this monitor's own maps.
 
@@ -58,13 +59,18 @@ extension ComparedMonitor {
         var gid = nextNumber()
         if beacon.state == .boot {
             beacon.systemInfo = ["hostname": "node0"]
+            mdsGIDs[name] = gid
         } else if let known {
             (gid, beacon.paxos.version) = (known.info.gid, known.epoch)
         }
         beacon.globalID = UInt64(gid)
         try await send(
-            [beacon], as: AuthEntityName(.mds, name), profile: "mds", nonce: gid,
-            addresses: EntityAddressVector("[v2:127.0.0.1:6900/\(gid)]"))
+            [beacon], as: AuthEntityName(.mds, name), caps: "allow profile mds", nonce: gid,
+            addresses: Self.addresses(ofMDS: gid))
+    }
+
+    static func addresses(ofMDS gid: UInt32) -> EntityAddressVector? {
+        EntityAddressVector("[v2:127.0.0.1:6900/\(gid)]")
     }
 
     private static func state(after state: MDSState, hasPeers: Bool) -> MDSState {
@@ -113,7 +119,18 @@ extension ComparedMonitor {
             beacon.services = ["prometheus": "port \(gid)"]
             beacon.clients = [MgrMap.Client(name: "libcephsqlite", addresses: addresses(gid + 1_000_000))]
         }
-        try await send([beacon], as: AuthEntityName(.mgr, name), profile: "mgr", nonce: gid)
+        let message: any CephMessage = event == .report ? report(of: gid) : beacon
+        try await send([message], as: AuthEntityName(.mgr, name), caps: "allow profile mgr", nonce: gid)
+    }
+
+    private func report(of gid: UInt32) -> MMonMgrReport {
+        var services = ServiceMap()
+        services.epoch = UInt32(clamping: versionsBeforeStep[.servicemap]) + 1
+        services.services["rgw"] = ServiceMap.Service()
+        services.services["rgw"]?.daemons["one"] = ServiceMap.Daemon()
+        return MMonMgrReport(
+            serviceMap: services.encoded(level: release), gid: UInt64(gid),
+            data: PGMapDigest().encoded(level: release))
     }
 
     // MARK: Gateways
@@ -135,6 +152,7 @@ extension ComparedMonitor {
             osdEpoch: try await osdMap().epoch)
         beacon.isDifferential = false
         try await send(
-            [beacon], as: AuthEntityName(.client, name), profile: "rbd", nonce: gatewayNonces[name] ?? 0)
+            [beacon], as: AuthEntityName(.client, name), caps: "allow profile rbd",
+            nonce: gatewayNonces[name] ?? 0)
     }
 }

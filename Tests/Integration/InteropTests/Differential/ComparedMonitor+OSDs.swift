@@ -10,20 +10,30 @@ extension ComparedMonitor {
 
     /// Sends messages as an OSD, and waits until their effects are committed.
     func send(_ event: OSDEvent, from osd: Int32) async throws {
+        var event = event
+        let map = try await osdMap()
+        var epoch = map.epoch
+        if case .late(let delayed, let lag) = event {
+            event = delayed
+            epoch = lag.map { epoch - $0 } ?? 1
+        }
         if case .boot = event { osdStarts[osd, default: 1] += 1 }
         try await send(
-            messages(for: event, from: osd, in: try await osdMap()), as: AuthEntityName(.osd, "\(osd)"),
-            profile: "osd", nonce: osdStarts[osd, default: 1])
+            messages(for: event, from: osd, knowing: epoch, in: map), as: AuthEntityName(.osd, "\(osd)"),
+            caps: "allow profile osd", nonce: osdStarts[osd, default: 1])
     }
 
-    private func messages(for event: OSDEvent, from osd: Int32, in map: OSDMap) -> [any CephMessage] {
-        let (fsid, epoch) = (Self.fsid, map.epoch)
+    private func messages(for event: OSDEvent, from osd: Int32, knowing epoch: UInt32, in map: OSDMap)
+        -> [any CephMessage]
+    {
+        let fsid = Self.fsid
         let paxos = PaxosServiceHeader(version: UInt64(epoch))
         func addresses(of osd: Int32) -> EntityAddressVector {
             map.exists(osd) ? map.clientAddresses[Int(osd)] : EntityAddressVector()
         }
         switch event {
-        case .boot: return [boot(osd, in: map)]
+        case .late: return []
+        case .boot: return [boot(osd, knowing: epoch)]
         case .failure(let target, let flags):
             // The reported time exceeds any grace period, so the outcome does not depend on the clock.
             let report = MOSDFailure(
@@ -57,21 +67,21 @@ extension ComparedMonitor {
         return (0..<count).map { PGID(pool: number, seed: $0) }
     }
 
-    private func boot(_ osd: Int32, in map: OSDMap) -> MOSDBoot {
+    private func boot(_ osd: Int32, knowing epoch: UInt32) -> MOSDBoot {
         func addresses(_ offset: Int32) -> EntityAddressVector {
             EntityAddressVector("[v2:127.0.0.1:\(6800 + osd * 10 + offset)/\(osdStarts[osd, default: 1])]")
                 ?? EntityAddressVector()
         }
         var boot = MOSDBoot(
-            paxos: PaxosServiceHeader(version: UInt64(map.epoch)), heartbeatBackAddresses: addresses(1),
+            paxos: PaxosServiceHeader(version: UInt64(epoch)), heartbeatBackAddresses: addresses(1),
             clusterAddresses: addresses(2), heartbeatFrontAddresses: addresses(3),
             metadata: ["osd_objectstore": "bluestore"], features: features.rawValue)
         boot.superblock.clusterFSID = Self.fsid
         boot.superblock.osdFSID = CephUUID(high: 0, low: UInt64(osd) + 1)
         boot.superblock.whoami = osd
-        boot.superblock.currentEpoch = map.epoch
+        boot.superblock.currentEpoch = epoch
         boot.superblock.oldestMap = 1
-        boot.superblock.newestMap = map.epoch
+        boot.superblock.newestMap = epoch
         return boot
     }
 }

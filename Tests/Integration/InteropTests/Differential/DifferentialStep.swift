@@ -9,6 +9,7 @@ enum DifferentialStep: CustomStringConvertible {
     case mds(MDSEvent, name: String)
     case manager(ManagerEvent, name: String)
     case gateway(GatewayEvent, name: String)
+    case request(ClientRequest)
     /// Lowers a pool's `pgp_num` and `pg_num` by one, as the manager does to begin a PG merge.
     case beginMerge(pool: String)
     /// Lets both monitors tick until their states are stable; then lets a timeout expire, if one is given.
@@ -19,6 +20,14 @@ enum DifferentialStep: CustomStringConvertible {
     case restart
     /// Kills both monitors, and starts each program on the store that the other wrote.
     case exchangeStores
+    /// Chooses the monitor to which daemons and clients send the messages of later steps.
+    case route(Route)
+    /// Commits many versions of the maps, and lets both monitors trim the first ones.
+    case trimHistory
+    /// Connects the ``Listener``s, which stay until the next restart.
+    case listen
+    /// Runs the ``SubscriptionSurvey`` with both programs on the store of swift-ceph-mon, and in the tier `all` also on the other.
+    case survey
 
     /// The name under which the step's deliberate differences are listed.
     var subject: String {
@@ -32,6 +41,8 @@ enum DifferentialStep: CustomStringConvertible {
         case .ticks: "ticks"
         case .sync: "sync"
         case .restart, .exchangeStores: "restart"
+        case .request: "request"
+        case .route, .trimHistory, .listen, .survey: description
         }
     }
 
@@ -47,12 +58,19 @@ enum DifferentialStep: CustomStringConvertible {
         case .sync: "sync"
         case .restart: "restart"
         case .exchangeStores: "exchange of stores"
+        case .request(let request): "\(request)"
+        case .route: "change of route"
+        case .trimHistory: "trim"
+        case .listen: "listen"
+        case .survey: "survey"
         }
     }
 }
 
 /// A message of an OSD, without the epochs and addresses, which differ between the two clusters.
 enum OSDEvent {
+    /// A message from an OSD whose map is some epochs old, or has been trimmed if `by` is nil.
+    indirect case late(OSDEvent, by: UInt32?)
     case boot
     case failure(of: Int32, MOSDFailure.Flags)
     case markMeDown(isDead: Bool)
@@ -65,6 +83,12 @@ enum OSDEvent {
     case created(pool: String)
     /// Reports whether the last PG of a pool can be merged.
     case readyToMerge(pool: String, Bool)
+}
+
+/// A message of librados.
+enum ClientRequest {
+    case poolOp(MPoolOp.Op, pool: String, name: String = "", snap: UInt64 = 0)
+    case log(String)
 }
 
 /// A beacon of an MDS. An MDS that is not in the FS map boots instead, as a real one respawns.
@@ -86,6 +110,8 @@ enum ManagerEvent {
     case beacon
     /// Reports that the modules run, even if this manager is a standby.
     case claimActive
+    /// Sends statistics and a new service map instead of a beacon.
+    case report
 }
 
 /// A beacon of an NVMe-oF gateway, with the full list of subsystems. A gateway that has not started does so first.

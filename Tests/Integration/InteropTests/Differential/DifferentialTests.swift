@@ -4,7 +4,7 @@ import TestSupport
 import Testing
 
 /// Sends the same random commands and daemon messages to swift-ceph-mon and ceph-mon, lets both restart, tick and
-/// sync, and compares results and state after every step.
+/// sync, and compares results, state and the messages to peers after every step.
 @Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct DifferentialTests {
     private static let steps = Tier.count(60, long: 10_000)
@@ -24,6 +24,31 @@ struct DifferentialTests {
     @Test(.enabled(if: CephRoot.tentacle != nil, "CEPH_TENTACLE_ROOT is not set"))
     func `Random requests have the same effects as with ceph-mon 20.2`() async throws {
         try await compare(at: .tentacle, root: CephRoot.tentacle)
+    }
+
+    @Test func `Subscribers and daemons receive the same messages as from ceph-mon 16.2`() async throws {
+        try await compareDeliveries(at: .pacific, root: nil)
+    }
+
+    @Test(.enabled(if: CephRoot.reef != nil, "CEPH_REEF_ROOT is not set"))
+    func `Subscribers and daemons receive the same messages as from ceph-mon 18.2`() async throws {
+        try await compareDeliveries(at: .reef, root: CephRoot.reef)
+    }
+
+    @Test(.enabled(if: CephRoot.tentacle != nil, "CEPH_TENTACLE_ROOT is not set"))
+    func `Subscribers and daemons receive the same messages as from ceph-mon 20.2`() async throws {
+        try await compareDeliveries(at: .tentacle, root: CephRoot.tentacle)
+    }
+
+    private func compareDeliveries(at release: CephRelease, root: CephRoot?) async throws {
+        var generator = try StepGenerator(release: release, seed: Self.firstSeed)
+        let steps = try generator.setup() + generator.deliverySteps()
+        let pair = try await MonitorPair(
+            release: release, root: root, hasPeon: true, deliberate: DeliberateDifferences(release: release))
+        let count = try await run(steps, on: pair, seed: Self.firstSeed)
+        await pair.shutDown()
+        print("\(release.name): \(pair.comparedMessages) messages compared")
+        #expect(count == steps.count, "the states differ, so the remaining steps did not run")
     }
 
     private func compare(at release: CephRelease, root: CephRoot?) async throws {

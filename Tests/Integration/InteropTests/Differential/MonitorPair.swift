@@ -4,7 +4,7 @@ import Foundation
 import NIOCore
 import TestSupport
 
-/// Two clusters of one monitor each, swift-ceph-mon and ceph-mon, that undergo the same steps.
+/// Two clusters of one or two monitors each, swift-ceph-mon and ceph-mon, that undergo the same steps.
 final class MonitorPair {
     struct Outcome {
         /// A difference that is not listed as deliberate.
@@ -20,13 +20,17 @@ final class MonitorPair {
     private(set) var acceptedCommands = 0
     /// The number of steps that have changed the state, by subject.
     private(set) var effectiveSteps: [String: Int] = [:]
+    /// The number of messages from ceph-mon that have been compared.
+    private(set) var comparedMessages = 0
     private var lastState: ComparedState
 
-    init(release: CephRelease, root: CephRoot?, deliberate: DeliberateDifferences) async throws {
+    init(release: CephRelease, root: CephRoot?, hasPeon: Bool = false, deliberate: DeliberateDifferences)
+        async throws
+    {
         self.deliberate = deliberate
         lastState = ComparedState(release: release)
-        swift = try await ComparedMonitor(runsCeph: false, release: release, root: root)
-        ceph = try await ComparedMonitor(runsCeph: true, release: release, root: root)
+        swift = try await ComparedMonitor(runsCeph: false, hasPeon: hasPeon, release: release, root: root)
+        ceph = try await ComparedMonitor(runsCeph: true, hasPeon: hasPeon, release: release, root: root)
     }
 
     func shutDown() async {
@@ -36,8 +40,12 @@ final class MonitorPair {
 
     func run(_ step: DifferentialStep) async throws -> Outcome {
         do {
+            for side in [swift, ceph] { try await side.beginStep() }
             if let outcome = try await apply(step) { return outcome }
-            return try await compareStates(after: step)
+            let outcome = try await compareStates(after: step)
+            guard outcome.canContinue else { return outcome }
+            return compare(
+                [(try await swift.transcriptOfStep(), try await ceph.transcriptOfStep())], after: step)
         } catch {
             guard let reason = ceph.crashReason else { throw error }
             return outcome("crashes ceph-mon: \(reason)", of: step, canContinue: false)
@@ -60,6 +68,11 @@ final class MonitorPair {
             for side in sides { try await side.send(event, fromManager: name) }
         case .gateway(let event, let name):
             for side in sides { try await side.send(event, fromGateway: name) }
+        case .request(let request): for side in sides { try await side.send(request) }
+        case .route(let route): for side in sides { side.route = route }
+        case .listen: for side in sides { try await side.startListeners() }
+        case .trimHistory: try await trimHistory()
+        case .survey: return try await survey()
         case .beginMerge(let pool): return try await beginMerge(in: pool, step)
         case .ticks(let expiry): try await runTicks(expiry)
         case .sync:
@@ -70,11 +83,14 @@ final class MonitorPair {
             // OSDs have disconnected. A restart makes ceph-mon drop the reports too.
             try await restart()
         case .restart: try await restart()
-        case .exchangeStores:
-            (swift, ceph) = (ceph, swift)
-            try await restart()
+        case .exchangeStores: try await exchangeStores()
         }
         return nil
+    }
+
+    private func exchangeStores() async throws {
+        (swift, ceph) = (ceph, swift)
+        try await restart()
     }
 
     private func restart(ticks: Bool = false) async throws {
@@ -111,6 +127,42 @@ final class MonitorPair {
             if let outcome = try await send(json, of: step) { return outcome }
         }
         return nil
+    }
+
+    // MARK: Messages to peers
+
+    private func compare(_ transcripts: [(own: Transcript, ceph: Transcript)], after step: DifferentialStep)
+        -> Outcome
+    {
+        comparedMessages += transcripts.reduce(0) { $0 + $1.ceph.count }
+        let unlisted = transcripts.flatMap { $0.own.differences(from: $0.ceph) }
+            .filter { !deliberate.contains($0, of: step) }
+        guard !unlisted.isEmpty else { return Outcome() }
+        return Outcome(
+            divergence: "\(unlisted.count) differences:\n" + unlisted.prefix(100).joined(separator: "\n"))
+    }
+
+    /// Both programs serve the same store in turn, so that their messages can be compared byte for byte.
+    private func survey() async throws -> Outcome {
+        for side in [swift, ceph] { await side.stopListeners() }
+        let ownOnOwnStore = try await SubscriptionSurvey.run(on: swift)
+        let cephOnCephStore = Tier.current == .all ? try await SubscriptionSurvey.run(on: ceph) : nil
+        try await exchangeStores()
+        var transcripts = [(own: ownOnOwnStore, ceph: try await SubscriptionSurvey.run(on: ceph))]
+        if let cephOnCephStore {
+            transcripts.append((try await SubscriptionSurvey.run(on: swift), cephOnCephStore))
+        }
+        return compare(transcripts, after: .survey)
+    }
+
+    private func trimHistory() async throws {
+        for side in [swift, ceph] { try await side.addHistory() }
+        try await restart(ticks: true)
+        for side in [swift, ceph] {
+            try await side.wait(for: "a trim") { try await side.versions().oldestOSDMap > 1 }
+            try await side.awaitProposals()
+        }
+        try await restart()
     }
 
     // MARK: Ticks

@@ -17,16 +17,16 @@ struct StepGenerator {
     private static let gateways = ["gw1", "gw2", "gw3"]
 
     private var random: SeededRandom
-    private let hasGateways: Bool
+    let hasGateways: Bool
     private var count = 0
-    private let commands: [Command<Monitor>]
+    private let knownCommands: [Command<Monitor>]
     private let templates: [String]
     private let variables: [String: String]
 
     init(release: CephRelease, seed: UInt64) throws {
         random = SeededRandom(seed: seed)
         hasGateways = release >= .tentacle
-        commands = Array(CommandRegistry.ofMonitor[release].commands)
+        knownCommands = Array(CommandRegistry.ofMonitor[release].commands)
         let lines = try Fixtures.lines("differential/commands.txt")
         templates = lines.filter { !$0.hasPrefix("$") }
         variables = Dictionary(
@@ -40,12 +40,7 @@ struct StepGenerator {
         let templates = try Fixtures.lines("differential/setup.txt").filter {
             hasGateways || !$0.hasPrefix("nvme-gw")
         }
-        let commands = try templates.map { template in
-            guard let step = try command(template) else {
-                throw OwnCluster.Failure(description: "setup.txt: not a command: \(template)")
-            }
-            return step
-        }
+        let commands = try commands(from: templates)
         let daemons: [DifferentialStep] = [
             .message(.created(pool: "rbd"), from: 0), .beginMerge(pool: "rbd"),
             .message(.readyToMerge(pool: "rbd", true), from: 0),
@@ -54,6 +49,16 @@ struct StepGenerator {
         ]
         return commands + Self.osds.map { .message(.boot, from: $0) } + daemons
             + Self.gateways.prefix(hasGateways ? 2 : 0).map { .gateway(.serve, name: $0) }
+    }
+
+    /// Fills in templates that every release must support.
+    mutating func commands(from templates: [String]) throws -> [DifferentialStep] {
+        try templates.map { template in
+            guard let step = try command(template) else {
+                throw OwnCluster.Failure(description: "not a command: \(template)")
+            }
+            return step
+        }
     }
 
     mutating func next() throws -> DifferentialStep {
@@ -130,7 +135,7 @@ struct StepGenerator {
             arguments[String(name)] =
                 text.hasPrefix("@") ? arguments[String(text.dropFirst())] : try expand(String(text))
         }
-        guard let command = commands.first(where: { $0.prefix == prefix }) else { return nil }
+        guard let command = knownCommands.first(where: { $0.prefix == prefix }) else { return nil }
         var object: [String: Any] = ["prefix": prefix, "format": "json"]
         for (name, text) in arguments {
             guard let parameter = command.signature.parameters.first(where: { $0.name == name }),
