@@ -41,6 +41,7 @@ public struct CephFeatures: OptionSet, Hashable, Sendable {
     public static let serverReef = CephFeatures(bit: 31, incarnation: 3)
     public static let stretchMode = CephFeatures(bit: 32, incarnation: 3)
     public static let serverQuincy = CephFeatures(bit: 33, incarnation: 3)
+    package static let rangeBlocklist = CephFeatures(bit: 34, incarnation: 3)
     public static let osdCachePool = CephFeatures(bit: 35)
     public static let crushV2 = CephFeatures(bit: 36)
     public static let crushMSR = CephFeatures(bit: 38, incarnation: 2)

@@ -81,7 +81,7 @@ struct BlocklistCommands: OSDMapCommands {
                 .invalid, "You specified a range command, but \(given) does not parse as a CIDR range")
         }
         // An older OSD would ignore the range, and keep serving its clients.
-        try service.checkClusterFeatures(CephFeatures(rawValue: 1 << 34 | 1 << 57 | 1 << 28))
+        try service.checkClusterFeatures(.rangeBlocklist)
         guard given.nonce <= UInt32(given.socket.host.count * 8) else {
             throw CommandError(.invalid, "Too many bits in range for that protocol!")
         }
