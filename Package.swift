@@ -127,10 +127,14 @@ let package = Package(
                 "SystemSupport", nio, system,
             ], path: "Sources/Store/MonitorStore", swiftSettings: uncheckedExclusivity),
         .target(
+            name: "ClusterFounding",
+            dependencies: ["CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "MonitorStore"],
+            path: "Sources/Store/ClusterFounding"),
+        .target(
             name: "StoreAnalysis",
             dependencies: [
                 "ByteText", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephPlacement",
-                "CephTypes", "DatabaseReader", "MonitorStore", "SystemSupport", nio,
+                "CephTypes", "ClusterFounding", "DatabaseReader", "MonitorStore", "SystemSupport", nio,
             ],
             path: "Sources/Store/StoreAnalysis"),
         .target(
@@ -160,7 +164,7 @@ let package = Package(
             name: "MonitorServices",
             dependencies: [
                 "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
-                "CephPlacement", "CephTypes", "Consensus", "MonitorStore", deque, nio,
+                "CephPlacement", "CephTypes", "ClusterFounding", "Consensus", "MonitorStore", deque, nio,
             ], path: "Sources/Monitor/MonitorServices"),
         .target(
             name: "Monitor",
@@ -235,8 +239,9 @@ let package = Package(
             dependencies: [
                 "BuildIdentity", "ByteText", "CCompression", "CCrashReport", "CephAuth", "CephCluster",
                 "CephCommands",
-                "CephCommon", "CephEncoding", "CephMessages", "CephPlacement", "Consensus", "DatabaseReader",
-                "LevelDBWriter", "Messenger", "Monitor", "MonitorServices", "MonitorStore", "StatusPage",
+                "CephCommon", "CephEncoding", "CephMessages", "CephPlacement", "ClusterFounding", "Consensus",
+                "DatabaseReader", "LevelDBWriter", "Messenger", "Monitor", "MonitorServices", "MonitorStore",
+                "StatusPage",
                 "StoreAnalysis", "SystemSupport", "WebPort", deque, heap, nio, nioConcurrency, nioPosix,
                 system,
             ], path: "Sources/Monitor/MonitorDaemon"),
@@ -275,7 +280,8 @@ let package = Package(
             dependencies: [
                 "BuildIdentity", "ByteText", "CLinux", "CephCluster", "CephCommands", "CephCommon",
                 "CephEncoding",
-                "CephPlacement", "CephTypes", "ClusterArchive", "ClusterPlan", "ClusterRecovery",
+                "CephPlacement", "CephTypes", "ClusterArchive", "ClusterFounding", "ClusterPlan",
+                "ClusterRecovery",
                 "ClusterWatch", "Consensus", "DatabaseReader", "Messenger", "Monitor", "MonitorServices",
                 "MonitorStore", "SeededRandom", "StatusPage", "StoreAnalysis", "SystemSupport", "WebPort",
                 argumentParser, nio, system,
@@ -352,7 +358,8 @@ let package = Package(
         .testTarget(
             name: "StoreAnalysisTests",
             dependencies: [
-                "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "DamagedStores", "MonitorStore",
+                "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "ClusterFounding",
+                "DamagedStores", "MonitorStore",
                 "SeededRandom", "StoreAnalysis", "TestSupport", nio,
             ], path: "Tests/Unit/StoreAnalysisTests"),
         .testTarget(

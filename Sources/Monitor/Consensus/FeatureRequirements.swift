@@ -13,18 +13,18 @@ package struct FeatureRequirements {
     /// Reads the features that the store requires, and throws if `program` lacks any.
     mutating func load(from reader: any KeyValueReader, monmap: MonMap, program: MonitorProgram) throws {
         defer { monmapChanged(to: monmap) }
+        guard monmap.minMonRelease <= program.newest else {
+            throw MonitorStartError(
+                "the store is from Ceph \(monmap.minMonRelease.rawValue), but this monitor supports releases up to "
+                    + "\(program.newest.rawValue) (\(program.newest)): start that release's ceph-mon on it"
+            )
+        }
         guard let value = try reader.value(of: .featureSet) else { return }
         store = try CephDecoder.decode(CompatSet.self, from: value, named: "monitor/feature_set")
         let known = CompatSet.monitorSupported(by: program.newest)
         guard known.canRead(store) else {
             throw MonitorStartError(
                 "the store needs features that this monitor lacks: \(known.unsupported(of: store))")
-        }
-        guard monmap.release <= program.newest else {
-            throw MonitorStartError(
-                "the store is from Ceph \(monmap.release.rawValue), but this monitor supports releases up to "
-                    + "\(program.newest.rawValue) (\(program.newest)): start that release's ceph-mon on it"
-            )
         }
     }
 

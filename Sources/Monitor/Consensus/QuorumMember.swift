@@ -65,7 +65,7 @@ package final class QuorumMember {
         self.tunables = tunables
         self.delegate = delegate
         addressesByRank = monmap.addressesByRank
-        encodedMonMap = CephEncoder.encode(monmap, level: monmap.release)
+        encodedMonMap = CephEncoder.encode(monmap, level: monmap.encodingLevel)
         rank = monmap.rank(of: name) ?? -1
     }
 
@@ -128,9 +128,9 @@ package final class QuorumMember {
     package func leadOffline() {
         rank = monmap.rank(of: name) ?? 0
         let terms = QuorumTerms(
-            features: .all(of: monmap.release),
-            monFeatures: .supported(by: monmap.release).union(monmap.requiredFeatures),
-            release: monmap.release,
+            features: .all(of: release),
+            monFeatures: .supported(by: release).union(monmap.requiredFeatures),
+            release: release,
             newestRelease: quorumState.terms.newestRelease)
         enter(ElectionOutcome(leader: rank, quorum: [rank], terms: terms))
         paxos.state = .active
@@ -301,7 +301,7 @@ package final class QuorumMember {
         let old = monmap
         monmap = map
         addressesByRank = map.addressesByRank
-        encodedMonMap = CephEncoder.encode(map, level: map.release)
+        encodedMonMap = CephEncoder.encode(map, level: map.encodingLevel)
         featureRequirements.monmapChanged(to: map)
         if map.epoch > old.epoch { elector.removeRanks(of: map) }
         if addressesByRank != old.addressesByRank {

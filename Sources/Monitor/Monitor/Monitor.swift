@@ -91,7 +91,7 @@ package final class Monitor {
 
     /// - Parameters:
     ///   - name: `a` for `mon.a`.
-    ///   - monmap: from the store or, for its first start, from `mkfs`.
+    ///   - monmap: the result of `MonMap.atStart`.
     ///   - moreServices: services besides Ceph's own, for tests.
     package init(
         name: String, monmap: MonMap, environment: any Environment,
@@ -103,7 +103,7 @@ package final class Monitor {
         self.environment = environment
         began = environment.monotonicTime
         self.options = options
-        self.options.release = monmap.release
+        self.options.release = monmap.release ?? options.release
         tunables = MonitorTunables(self.options)
         self.options.identity.name = AuthEntityName(.mon, name)
         commands = CommandRegistry.ofMonitor[self.options.release]

@@ -188,7 +188,7 @@ package final class MonitorDaemon: @unchecked Sendable {
         let environment = try DaemonEnvironment(
             loop: loop, store: store, dataDirectory: configuration.dataDirectory, log: log)
         if let moveFailure { environment.failingTasks.failed(.movingStoreBack, moveFailure) }
-        let monmap = try MonMap.stored(in: store)
+        let monmap = try configuration.monMapAtStart(on: store)
         let monitor = Monitor(
             name: configuration.id, monmap: monmap, environment: environment,
             options: configuration.options)

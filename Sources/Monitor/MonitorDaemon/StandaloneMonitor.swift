@@ -41,7 +41,7 @@ package final class StandaloneMonitor: @unchecked Sendable {
         return try loop.submit {
             let environment = try DaemonEnvironment(
                 loop: loop, store: store, dataDirectory: directory, log: log, synced: synced)
-            let monmap = try MonMap.stored(in: store)
+            let monmap = try MonMap.atStart(on: store)
             let name = monmap.ranks.first ?? "a"
             let monitor = Monitor(
                 name: name, monmap: monmap, environment: environment, options: options)
@@ -63,6 +63,7 @@ package final class StandaloneMonitor: @unchecked Sendable {
         var map = MonMap()
         var generator = SystemRandomNumberGenerator()
         map.fsid = .random(using: &generator)
+        map.minMonRelease = .pacific
         let addresses = EntityAddressVector("[v2:127.0.0.1:3300/0,v1:127.0.0.1:6789/0]")
         _ = map.add(MonInfo(name: "a", publicAddresses: addresses ?? EntityAddressVector()))
         return map

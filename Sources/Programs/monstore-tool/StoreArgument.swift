@@ -78,7 +78,8 @@ struct StoreArgument: ParsableArguments {
     /// The release whose encodings the cluster's monitors write.
     var release: CephRelease {
         get throws {
-            guard isBackup else { return try directory.release }
+            // A rebuilt store has no such file.
+            if !isBackup, try directory.minMonRelease != nil { return try directory.release }
             return max(try openForReading().minMonRelease(), .pacific)
         }
     }

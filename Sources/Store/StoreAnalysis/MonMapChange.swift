@@ -157,7 +157,7 @@ package struct StoredMonMap: Sendable {
     /// Returns a transaction that replaces this map, like `ceph-mon --inject-monmap`.
     package func replacement(by new: MonMap) -> StoreTransaction {
         var transaction = StoreTransaction()
-        let release = max(new.minMonRelease, .pacific)
+        let release = new.encodingLevel
         guard let version else {
             transaction.put(.initialMonMap, new.encoded(level: release))
             return transaction

@@ -30,7 +30,7 @@ private struct ServiceState {
 extension StoreChecker {
     /// Finds services that have lost all their keys. While the Paxos log begins at version 1, its replay shows that.
     mutating func checkRequiredServices(_ release: CephRelease) throws {
-        guard let first = try counter(.firstCommitted(StorePrefix.paxos)), first > 1,
+        guard let first = try counter(.firstCommitted(StorePrefix.paxos)), first > 1, !isRebuilt,
             try reader.value(of: .inSync) == nil
         else { return }
         var required = [StorePrefix.monMap, StorePrefix.osdMap, StorePrefix.auth]
@@ -100,6 +100,8 @@ extension StoreChecker {
         let stored = state.prefix == StorePrefix.osdMap ? [state.versions.first, state.fulls.first] : []
         let start = stored.compactMap(\.self).min() ?? run.lowerBound
         guard let first = state.first, first > 0 else {
+            // The first commit of the service writes the counter.
+            if isRebuilt, state.prefix == StorePrefix.mgr { return }
             list.add(
                 .error, key, "is missing or corrupt, but versions exist from \(start)",
                 fix: .repair(.put(key, number: start)))

@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import ClusterFounding
 import MonitorStore
 import NIOCore
 
@@ -23,6 +24,8 @@ package struct StoreChecker {
     var scan = StoreScan()
     /// The release whose encodings the cluster's monitors write.
     private(set) var release: CephRelease = .pacific
+    /// Whether `rebuild` has made the store, and its first quorum has yet to complete it.
+    private(set) var isRebuilt = false
 
     /// Loads a store as a monitor does at startup, and throws if the monitor would fail.
     package typealias Start = (any KeyValueReader) throws -> Void
@@ -83,11 +86,13 @@ package struct StoreChecker {
             }
             let storedRelease = try reader.minMonRelease()
             release = max(.pacific, storedRelease)
+            isRebuilt = try reader.monMapOfRebuild() != nil
             for finding in files?.findings(release: storedRelease) ?? [] { list.add(finding) }
             try scanValues()
             let replay = try checkPaxos()
             try checkMonitor()
             try checkRepairDoubts()
+            try checkRebuiltStore()
             try checkRequiredServices(storedRelease)
             for service in scan.services { try checkService(service, replay) }
             try checkOSDMaps()
@@ -152,8 +157,12 @@ package struct StoreChecker {
 }
 
 extension KeyValueReader {
-    /// Returns `min_mon_release` of the newest monmap, or `unknown` if that map is unreadable.
+    /// Returns `min_mon_release` of the newest monmap, or `unknown` if that map is unreadable. A rebuilt store has the
+    /// release at which it will start.
     package func minMonRelease() throws -> CephRelease {
+        if let first = try monMapOfRebuild() {
+            return (try? first.resolved(in: self).minMonRelease) ?? .unknown
+        }
         guard let counter = try value(of: .lastCommitted(StorePrefix.monMap)),
             let last = try? StoredNumber.decode(from: counter).number,
             let map = try value(of: StoreKey(StorePrefix.monMap, "\(last)"))

@@ -2,6 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephPlacement
+import ClusterFounding
 import MonitorStore
 import NIOCore
 
@@ -13,37 +14,62 @@ package struct StoreRebuild: Sendable {
         package let description: String
     }
 
-    /// The initial keys and capabilities; nil keeps those of the store.
-    package var keyring: KeyRing?
-    /// The new monmap, with epoch 0.
-    package var monMap: MonMap
+    /// The first monmap, with epoch 0.
+    package let monMap: MonMap
+    /// All keys of the rebuilt store.
+    package let keys: KeyRing
+    private let keyring: KeyRing?
+    private let osdMap: OSDMap
+    private let options: MonitorOptions
 
-    package init(keyring: KeyRing?, monMap: MonMap) {
-        self.keyring = keyring
-        self.monMap = monMap
-    }
-
-    /// Applies the changes one at a time, because each depends on the previous ones.
-    package func apply(to store: some KeyValueReader, with apply: (StoreTransaction) throws -> Void) throws {
-        guard let epoch = try store.version(.lastCommitted(StorePrefix.osdMap)),
-            let value = try store.value(of: .full(StorePrefix.osdMap, epoch))
-        else {
+    /// Decides what the rebuilt store will hold, and changes nothing.
+    /// - Parameters:
+    ///   - members: the monitors. Without an fsid, they get that of the OSD maps.
+    ///   - keyring: the keys to add to those of the store.
+    ///   - options: the configuration, for `mgr_initial_modules`.
+    package init(
+        _ store: some KeyValueReader, members: MonMap, keyring: KeyRing?,
+        options: MonitorOptions
+    ) throws {
+        guard let osdMap = try store.newestFullOSDMap() else {
             throw Failure(
                 description: "cannot rebuild the store: it has no OSD maps; collect them first with "
                     + "`ceph-objectstore-tool --data-path OSD --op update-mon-db --mon-store-path PATH`")
         }
-        let osdMap = try OSDMap.decode(from: value)
+        guard members.fsid.isZero || members.fsid == osdMap.fsid else {
+            throw Failure(
+                description:
+                    "cannot rebuild the store: its OSD maps are those of cluster \(osdMap.fsid), but the monitors "
+                    + "would belong to \(members.fsid); correct the fsid in ceph.conf, or in the given monmap"
+            )
+        }
+        var facts = try ClusterFacts(in: store)
+        for (name, auth) in keyring?.keys ?? [:] { facts.keys.keys[name] = auth }
+        var map = FirstMonMap(members, facts: facts).map
+        map.fsid = osdMap.fsid
+        map.epoch = 0
+        monMap = map
+        keys = facts.keys
+        self.keyring = keyring
+        self.osdMap = osdMap
+        self.options = options
+    }
+
+    private var release: CephRelease { monMap.encodingLevel }
+
+    /// Applies the changes one at a time, because each depends on the previous ones.
+    package func apply(to store: some KeyValueReader, with apply: (StoreTransaction) throws -> Void) throws {
         if let keyring { try apply(auth(keyring, in: store)) }
         try apply(bootstrap())
         try apply(creatingPGs(osdMap))
-        try apply(Self.managerMap())
+        try apply(Self.managerMap(at: release, options: options))
         try apply(emptyPaxos())
         try apply(proposal(from: store))
     }
 
     /// The keyring as one version of the auth service.
     private func auth(_ keyring: KeyRing, in store: some KeyValueReader) throws -> StoreTransaction {
-        let changes = keyring.keys.map { AuthMonitorIncremental(.add($0.key, $0.value), release: .pacific) }
+        let changes = keyring.keys.map { AuthMonitorIncremental(.add($0.key, $0.value), release: release) }
         let version = (try store.version(.lastCommitted(StorePrefix.auth)) ?? 0) + 1
         var transaction = StoreTransaction()
         transaction.put(StorePrefix.auth, version, CephEncoder.encode(AuthVersion(changes)))
@@ -57,7 +83,7 @@ package struct StoreRebuild: Sendable {
     /// The keys that `ceph-mon --mkfs` writes for the first start.
     private func bootstrap() -> StoreTransaction {
         var transaction = StoreTransaction()
-        transaction.put(.initialMonMap, monMap.encoded())
+        transaction.put(.initialMonMap, monMap.encoded(level: release))
         transaction.put(.magic, StoredText.monitorMagic.encoded())
         return transaction
     }
@@ -68,18 +94,26 @@ package struct StoreRebuild: Sendable {
         creating.lastScanEpoch = map.epoch
         for (pool, _) in map.pools { creating.createdPools.insert(pool) }
         var transaction = StoreTransaction()
-        transaction.put(StorePrefix.creatingPGs, "creating", creating.encoded())
+        transaction.put(StorePrefix.creatingPGs, "creating", creating.encoded(level: release))
         return transaction
     }
 
     /// Returns a mgrmap with no active manager and the default modules. Unlike Ceph's tool, it stores no
     /// command descriptions, because the first manager sends them when it starts.
-    static func managerMap() -> StoreTransaction {
+    static func managerMap(
+        at release: CephRelease,
+        options: MonitorOptions = MonitorOptions(identity: .init(name: AuthEntityName(.mon)))
+    )
+        -> StoreTransaction
+    {
+        var options = options
+        options.release = release
         var map = MgrMap()
         map.epoch = 1
-        map.modules = ["iostat", "nfs", "restful"]
+        map.modules = CephSet(
+            options.string(.mgr_initial_modules).split { " ,;=\t".contains($0) }.map(String.init))
         var transaction = StoreTransaction()
-        transaction.put(StorePrefix.mgr, 1, map.encoded())
+        transaction.put(StorePrefix.mgr, 1, map.encoded(level: release))
         transaction.put(.lastCommitted(StorePrefix.mgr), version: 1)
         return transaction
     }

@@ -299,7 +299,7 @@ import Testing
     enum MapSource: CaseIterable { case commit, election, probe }
 
     private func deliver(_ map: MonMap, by source: MapSource, to script: ElectionScript) {
-        let encoded = CephEncoder.encode(map, level: map.release)
+        let encoded = CephEncoder.encode(map, level: map.encodingLevel)
         switch source {
         case .commit:
             _ = script.member.adopt(map)

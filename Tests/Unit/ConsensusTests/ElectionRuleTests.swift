@@ -202,7 +202,7 @@ import Testing
         var map = script.member.monmap
         map.epoch = 2
         var proposal = script.message(.propose, epoch: 13)
-        proposal.monMap = CephEncoder.encode(map, level: map.release)
+        proposal.monMap = CephEncoder.encode(map, level: map.encodingLevel)
         script.deliver(proposal, from: 0)
         #expect(script.member.state == .probing)
         #expect(script.member.electionEpoch == 11)

@@ -87,7 +87,7 @@ import Testing
         replica.takeSent()
         let map = ScriptedReplica.monmap("b", epoch: epoch)
         var reply = replica.probeReply(of: 1, quorum: quorum)
-        reply.monMap = CephEncoder.encode(map, level: map.release)
+        reply.monMap = CephEncoder.encode(map, level: map.encodingLevel)
         replica.receive(reply, from: 1)
         #expect(replica.member.state == (ends ? .shutdown : .probing))
         #expect(replica.takeSent() == [])

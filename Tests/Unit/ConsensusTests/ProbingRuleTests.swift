@@ -190,7 +190,7 @@ import Testing
         let replica = try probing()
         let map = ScriptedReplica.monmap("abcd", epoch: epoch)
         var reply = replica.probeReply(of: 0)
-        reply.monMap = CephEncoder.encode(map, level: map.release)
+        reply.monMap = CephEncoder.encode(map, level: map.encodingLevel)
         reply.hasEverJoined = hasJoined
         replica.receive(reply, from: 0)
         #expect(replica.member.monmap.count == (adopts ? 4 : 3))
@@ -282,7 +282,7 @@ import Testing
         replica.recover()
         let map = ScriptedReplica.monmap("abcd", epoch: 6)
         var reply = replica.probeReply(of: 0)
-        reply.monMap = CephEncoder.encode(map, level: map.release)
+        reply.monMap = CephEncoder.encode(map, level: map.encodingLevel)
         replica.receive(reply, from: 0)
         #expect(replica.member.isPeon)
         #expect(replica.member.monmap.epoch == 5)

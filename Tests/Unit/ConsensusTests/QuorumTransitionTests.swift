@@ -56,7 +56,7 @@ import Testing
         map.epoch += 1
         script.member.replaceMap(map)
         #expect(script.member.peers.absence(of: 2) == .resigned)
-        #expect(script.member.encodedMonMap == CephEncoder.encode(map, level: map.release))
+        #expect(script.member.encodedMonMap == CephEncoder.encode(map, level: map.encodingLevel))
     }
 
     @Test func `a leader that was slow before may be silent for twice that delay`() throws {

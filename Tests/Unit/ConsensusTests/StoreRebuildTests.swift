@@ -75,7 +75,7 @@ import Testing
         let replica = try rebuilding()
         let map = ScriptedReplica.monmap(letters, epoch: 4)
         var reply = replica.probeReply(of: 0, quorum: [0, 1])
-        reply.monMap = CephEncoder.encode(map, level: map.release)
+        reply.monMap = CephEncoder.encode(map, level: map.encodingLevel)
         replica.receive(reply, from: 0)
         #expect(replica.takeSent() == (counts ? ["resigned to 0"] : []))
     }

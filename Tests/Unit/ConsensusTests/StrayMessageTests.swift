@@ -65,7 +65,7 @@ import Testing
         map.epoch = 2
         if !isOwn { map.fsid = CephUUID(high: 1, low: 2) }
         var proposal = network[2].member.elector.message(.propose)
-        proposal.monMap = CephEncoder.encode(map, level: map.release)
+        proposal.monMap = CephEncoder.encode(map, level: map.encodingLevel)
         _ = replies(MMonProbe.self, to: proposal, from: 2, at: 0)
         #expect(leader.monmap.epoch == (isOwn ? 2 : 1))
         #expect(leader.state == (isOwn ? .probing : .leader))

@@ -45,8 +45,12 @@ public struct MonMap: Hashable, Sendable {
     /// The features that the whole quorum must support.
     public var requiredFeatures: MonFeatures { persistentFeatures.union(optionalFeatures) }
 
-    /// The release whose encodings the cluster's monitors write.
-    public var release: CephRelease { max(.pacific, minMonRelease) }
+    /// The release whose encodings the cluster's monitors write; nil if the map does not say, like the one that Ceph's
+    /// `rebuild` leaves.
+    public var release: CephRelease? { minMonRelease == .unknown ? nil : encodingLevel }
+
+    /// The level at which this map is encoded and printed without loss. It says nothing about the cluster's other records.
+    package var encodingLevel: CephRelease { max(.pacific, minMonRelease) }
 
     public var count: Int { monitors.count }
 

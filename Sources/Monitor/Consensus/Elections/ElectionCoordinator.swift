@@ -58,7 +58,7 @@ package final class ElectionCoordinator: MemberComponent {
     func winAlone() {
         elector.advanceEpochAlone()
         let rank = member.rank
-        let terms = QuorumTerms(of: [elector.ownVote], at: monmap.release, required: monmap.requiredFeatures)
+        let terms = QuorumTerms(of: [elector.ownVote], at: member.release, required: monmap.requiredFeatures)
         let metadata = [rank: member.delegate.ownMetadata]
         finish(ElectionOutcome(leader: rank, quorum: [rank], terms: terms, metadata: metadata))
     }
@@ -89,7 +89,7 @@ package final class ElectionCoordinator: MemberComponent {
     /// Raises a new cluster's release to that of its first quorum, unless `mkfs` already set a newer one.
     private func raiseReleaseOfNewCluster(to release: CephRelease) {
         let isNewCluster = monmap.epoch == 0
-        guard isNewCluster, release > monmap.release else { return }
+        guard isNewCluster, release > member.release else { return }
         var map = monmap
         map.minMonRelease = release
         member.replaceMap(map)

@@ -413,7 +413,7 @@ package final class Elector {
         let quorumEpoch = epoch &+ 1
         advance(to: quorumEpoch)
         let terms = QuorumTerms(
-            of: votes.values, at: member.monmap.release, required: member.monmap.requiredFeatures)
+            of: votes.values, at: member.release, required: member.monmap.requiredFeatures)
         let metadata = votes.mapValues { DaemonMetadata($0.metadata) }
         let outcome = ElectionOutcome(
             leader: rank, quorum: Set(votes.keys), terms: terms, metadata: metadata,

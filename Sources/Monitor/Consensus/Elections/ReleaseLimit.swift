@@ -17,7 +17,7 @@ package struct ReleaseLimit: Equatable, Sendable {
     /// - Parameter version: the numbers of that ceph-mon, such as `[19, 2, 6]`; empty to keep the cluster as it is.
     package init(version: [Int], in map: MonMap) {
         let installed = min(CephRelease(ofVersion: version), .newest)
-        release = max(map.release, installed)
+        release = max(map.encodingLevel, installed)
         let ofFirstVersion = MonFeatures.supported(by: release).subtracting(.ofPointReleases)
         let ofInstalledVersion = ofFirstVersion.union(.backported(to: version))
         features = ofInstalledVersion.union(map.requiredFeatures)

@@ -25,7 +25,7 @@ extension Monitor {
     package static func offline(
         store: any KeyValueReader, name: String?, now: UTime, options: MonitorOptions = MonitorOptions()
     ) throws -> Monitor {
-        let monmap = try MonMap.stored(in: store)
+        let monmap = try MonMap.atStart(on: store)
         let own = name ?? monmap.ranks.first ?? "a"
         let monitor = Monitor(
             name: own, monmap: monmap, environment: OfflineEnvironment(store: store, now: now),
@@ -66,12 +66,14 @@ extension Monitor {
     }
 
     /// Reads everything that a monitor reads at startup, and changes nothing.
+    /// - Parameter monmap: the map with which the monitor starts on its host; by default, as on a host without Ceph.
     /// - Throws: ``MonitorStartError`` with the reason why a monitor would not start.
     @discardableResult
     package static func tryStart(
-        on store: any KeyValueReader, name: String? = nil, options: MonitorOptions = MonitorOptions()
+        on store: any KeyValueReader, name: String? = nil, options: MonitorOptions = MonitorOptions(),
+        monmap: MonMap? = nil
     ) throws -> Monitor {
-        let monmap = try MonMap.stored(in: store)
+        let monmap = try monmap ?? MonMap.atStart(on: store)
         let environment = OfflineEnvironment(store: store, now: UTime())
         let monitor = Monitor(
             name: name ?? monmap.ranks.first ?? "a", monmap: monmap, environment: environment,

@@ -36,8 +36,8 @@ package final class MonitorSandbox {
         clients: [ClientGroup]
     ) throws {
         environment = SandboxEnvironment(store: store, now: now)
-        let monmap = try MonMap.stored(in: store)
-        options = try Self.options(values, at: monmap.release)
+        let monmap = try MonMap.atStart(on: store)
+        options = try Self.options(values, at: monmap.encodingLevel)
         self.clients = CephEncoder.encode(clients.reduce(into: FeatureMap()) { $0.add($1) })
         monitor = try Self.start(among: monmap.ranks, in: environment, options)
     }
@@ -61,7 +61,7 @@ package final class MonitorSandbox {
     private static func start(
         among names: [String], in environment: SandboxEnvironment, _ options: MonitorOptions
     ) throws -> Monitor {
-        let monmap = try MonMap.stored(in: environment.store)
+        let monmap = try MonMap.atStart(on: environment.store)
         // The tiebreaker belongs to no site. Any other monitor would conclude that the other site's monitors are down.
         let name = names.first { $0 == monmap.tiebreakerMonitor } ?? names.first ?? "a"
         let monitor = Monitor(name: name, monmap: monmap, environment: environment, options: options)

@@ -12,7 +12,7 @@ extension Monitor {
         // A monitor that was removed from the monmap meanwhile must not ask to be added again.
         transaction.put(.joined, version: 1)
         transaction.put(.inSync, version: 1)
-        transaction.put(.monMapBeforeSync, CephEncoder.encode(monmap, level: monmap.release))
+        transaction.put(.monMapBeforeSync, CephEncoder.encode(monmap, level: monmap.encodingLevel))
         return transaction
     }
 

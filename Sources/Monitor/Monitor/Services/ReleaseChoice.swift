@@ -28,21 +28,21 @@ package struct ReleaseChoice: MonitorComponent {
     }
 
     var declined: [CephRelease] {
-        [monitor.declinedRelease, storedDeclined].compactMap(\.self).filter { $0 > monmap.release }
+        [monitor.declinedRelease, storedDeclined].compactMap(\.self).filter { $0 > monitor.release }
     }
 
     /// Whether the monmap lacks a release or a feature that this program has.
     package var canRise: Bool {
-        monmap.epoch == 0 || monmap.release < .newest
+        monmap.epoch == 0 || monitor.release < .newest
             || !monmap.requiredFeatures.isSuperset(of: ReleaseLimit(of: .own).features)
     }
 
     /// The installed version, if its ceph-mon would raise the cluster's release or features. Ceph skips at most one release.
     package var installedUpgrade: ProgramVersion? {
         guard let installed = monitor.installedVersion, !declined.contains(installed.release),
-            (0...2).contains(Int(installed.release.rawValue) - Int(monmap.release.rawValue))
+            (0...2).contains(Int(installed.release.rawValue) - Int(monitor.release.rawValue))
         else { return nil }
-        return installed.release > monmap.release
+        return installed.release > monitor.release
             || !monmap.requiredFeatures.isSuperset(of: .backported(to: installed.numbers)) ? installed : nil
     }
 
@@ -57,7 +57,8 @@ package struct ReleaseChoice: MonitorComponent {
 
     /// Asks the leader, of either kind, to store the release that this monitor's data directory declines.
     func shareDeclinedRelease() {
-        guard let release = monitor.declinedRelease, release > max(monmap.release, storedDeclined ?? .unknown)
+        guard let release = monitor.declinedRelease,
+            release > max(monitor.release, storedDeclined ?? .unknown)
         else { return }
         let command =
             #"{"prefix": "config-key set", "key": "\#(Self.declinedKey)", "val": "\#(release.name)"}"#
@@ -88,7 +89,7 @@ package struct ReleaseChoice: MonitorComponent {
 
     private func rise(with peers: [Voter]) -> String? {
         let own = Voter(limit, metadata: monitor.ownMetadata.values)
-        let terms = QuorumTerms(of: peers + [own], at: monmap.release, required: monmap.requiredFeatures)
+        let terms = QuorumTerms(of: peers + [own], at: monitor.release, required: monmap.requiredFeatures)
         return Self.describeRise(from: monmap, to: terms.raising(monmap))
     }
 
@@ -116,8 +117,8 @@ package struct ReleaseChoice: MonitorComponent {
     }
 
     private static func describeRise(from old: MonMap, to new: MonMap) -> String? {
-        guard new.release <= old.release else {
-            return "min_mon_release from \(old.release) to \(new.release)"
+        guard new.encodingLevel <= old.encodingLevel else {
+            return "min_mon_release from \(old.encodingLevel) to \(new.encodingLevel)"
         }
         let added = new.requiredFeatures.subtracting(old.requiredFeatures).intersection(.ofPointReleases)
         return added.isEmpty ? nil : "the required features to include \(added.listed())"

@@ -13,7 +13,7 @@ final class ReleaseHolds: MonitorComponent {
     init(monitor: Monitor) { self.monitor = monitor }
 
     func report() {
-        guard monmap.release < .newest else { return }
+        guard monitor.release < .newest else { return }
         if reported.electionEpoch != monitor.electionEpoch { reported = (monitor.electionEpoch, []) }
         for line in lines where reported.lines.insert(line).inserted { monitor.clusterLog(.info, line) }
     }
@@ -23,11 +23,11 @@ final class ReleaseHolds: MonitorComponent {
         let members = monitor.reportedMonitorMetadata
         // The records of two monmaps have different ranks.
         guard members.count == monmap.count, choice.declined.isEmpty else { return [] }
-        guard let upgrade = choice.installedUpgrade, upgrade.release > monmap.release else {
+        guard let upgrade = choice.installedUpgrade, upgrade.release > monitor.release else {
             return ownReason(members).map { [line(monitor.name, monitor.committedHostname, $0)] } ?? []
         }
         return zip(monmap.ranks, members).compactMap { name, metadata in
-            guard let version = Self.cephMonVersion(metadata), version.release <= monmap.release else {
+            guard let version = Self.cephMonVersion(metadata), version.release <= monitor.release else {
                 return nil
             }
             return line(
@@ -37,7 +37,7 @@ final class ReleaseHolds: MonitorComponent {
     }
 
     private func line(_ name: String, _ host: String?, _ reason: String) -> String {
-        "mon.\(name)\(host.map { " on \($0)" } ?? "") holds min_mon_release at \(monmap.release): \(reason)"
+        "mon.\(name)\(host.map { " on \($0)" } ?? "") holds min_mon_release at \(monitor.release): \(reason)"
     }
 
     private func advice(_ name: String, _ release: CephRelease) -> String {
@@ -51,17 +51,17 @@ final class ReleaseHolds: MonitorComponent {
             return
                 "'\(path) --version' names no known release; repair that program, and restart mon.\(monitor.name)"
         }
-        if let installed, installed.release > monmap.release {
+        if let installed, installed.release > monitor.release {
             return
                 "\(path) is \(installed.short), more than two releases ahead; install a release in between first"
         }
         let state = installed.map { "\(path) is \($0.short)" } ?? "no ceph-mon is installed there"
         // A host without Ceph follows the ceph-mon members.
         guard installed != nil || members.allSatisfy({ Self.cephMonVersion($0) == nil }) else { return nil }
-        guard let wanted = members.compactMap(Self.offeredRelease).filter({ $0 > monmap.release }).min()
+        guard let wanted = members.compactMap(Self.offeredRelease).filter({ $0 > monitor.release }).min()
         else {
             // A client's version does not show which release the cluster should get, or could get.
-            guard let client = monitor.clientVersion, client.release > monmap.release else { return nil }
+            guard let client = monitor.clientVersion, client.release > monitor.release else { return nil }
             return
                 "\(state), and only its 'ceph' command is \(client.short). If an upgrade is intended, install the new "
                 + "ceph-mon package on its host, and restart mon.\(monitor.name)"

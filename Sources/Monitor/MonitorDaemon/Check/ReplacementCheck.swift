@@ -128,7 +128,9 @@ struct ReplacementCheck {
         let store = try SnapshotStore(path: directory.database)
         let rewrite = try RocksDBRewrite(of: store, at: directory.database)
         try StoreTasks.requireMagic(in: store, of: path)
-        let monitor = try Monitor.tryStart(on: store, name: configuration.id, options: configuration.options)
+        let monitor = try Monitor.tryStart(
+            on: store, name: configuration.id, options: configuration.options,
+            monmap: configuration.monMapAtStart(on: store))
         let identity = "\(path), \(directory.engine.rawValue), release \(monitor.release)"
         if readsAllKeys { try checkContents(of: directory, identity) }
         // ceph-mon needs no rewrite, so the brief check leaves it out.

@@ -28,11 +28,11 @@ enum WayBack: Equatable {
         if engine == .leveldb, release >= .quincy {
             self = .closed(
                 "\(name) cannot open LevelDB; first run 'monstore-tool \(directory) convert --to rocksdb'")
-        } else if release < monmap.release {
-            self = .closed("\(name) is older than the cluster's release, \(monmap.release)")
-        } else if release.rawValue - monmap.release.rawValue > 2 {
+        } else if release < monmap.encodingLevel {
+            self = .closed("\(name) is older than the cluster's release, \(monmap.encodingLevel)")
+        } else if release.rawValue - monmap.encodingLevel.rawValue > 2 {
             self = .closed(
-                "\(name) cannot upgrade from \(monmap.release), which is more than two releases older")
+                "\(name) cannot upgrade from \(monmap.encodingLevel), which is more than two releases older")
         } else if let feature = lacking.names.first {
             self = .closed("the monmap requires \(feature), which \(name) lacks")
         } else {

@@ -1,11 +1,13 @@
 import CephCluster
 import CephEncoding
+import ClusterFounding
 import Messenger
 import Monitor
+import MonitorServices
 import MonitorStore
 import NIOCore
 
-/// The first monmap of a new store (`MonMap::build_initial`).
+/// The members in the first monmap of a new store.
 enum InitialMonMap {
     /// Reads `--monmap FILE`, or else builds a map from `mon_host` and `mon_initial_members`, and adds this
     /// monitor.
@@ -33,7 +35,7 @@ enum InitialMonMap {
     /// The release that the cluster gets from a given monmap; nil if there is none, or `--release` overrides it.
     static func releaseOfGivenMap(_ configuration: DaemonConfiguration) throws -> CephRelease? {
         guard let map = try given(configuration) else { return nil }
-        return map.isOfNewCluster && configuration.commandLine.release != nil ? nil : map.minMonRelease
+        return map.isOfNewCluster && configuration.commandLine.release != nil ? nil : map.release
     }
 
     /// The map of `--monmap FILE` or of the option `monmap`; nil without either.
@@ -49,42 +51,11 @@ enum InitialMonMap {
         }
     }
 
-    /// The monitors that the configuration knows: those of `mon_host`, or else of the sections `[mon.NAME]`, or
-    /// else those that DNS names.
+    /// The monitors that the configuration knows.
     static func fromHosts(_ configuration: DaemonConfiguration) throws -> MonMap {
-        var map = MonMap()
-        let other = configuration.path(.mon_host_override)
-        let text = other.isEmpty ? configuration.path(.mon_host) : other
-        for (index, addresses) in try MonHost.resolve(text, forNewCluster: true).enumerated() {
-            _ = map.add(MonInfo(name: MonMap.placeholder(index), publicAddresses: addresses))
+        try MonMap(configured: configuration.options, file: configuration.file) {
+            MonHost.discover(configuration.options, forNewCluster: true)
         }
-        if map.count == 0 { try addSections(of: configuration, to: &map) }
-        if map.count == 0 {
-            for monitor in MonHost.discover(configuration.options, forNewCluster: true) {
-                _ = map.add(monitor)
-            }
-        }
-        map.strategy = MonMap.ElectionStrategy(
-            rawValue: configuration.options.int(.mon_election_default_strategy))
-        map.calculateLegacyRanks()
-        return map
-    }
-
-    /// Adds monitors from sections such as `[mon.a]` with `mon addr`. As in old configurations, the address
-    /// defaults to msgr v1.
-    private static func addSections(of configuration: DaemonConfiguration, to map: inout MonMap) throws {
-        for section in configuration.file.sections.keys where section.hasPrefix("mon.") && section != "mon." {
-            guard let text = configuration.file.value(of: "mon_addr", in: [section, "mon", "global"]) else {
-                continue
-            }
-            guard let address = EntityAddress(configuration.options.expand(text), defaultKind: .legacy) else {
-                throw UsageError("[\(section)] mon addr = \(text): not a valid address")
-            }
-            let addresses = EntityAddressVector([address.atItsUsualPort])
-            if let other = map.name(of: addresses.front) { map.remove(other) }
-            _ = map.add(MonInfo(name: String(section.dropFirst("mon.".count)), publicAddresses: addresses))
-        }
-        map.removedRanks = []
     }
 
     /// The placeholder member at the same index as this monitor's name in `mon_initial_members`, if both
@@ -129,6 +100,13 @@ enum InitialMonMap {
                 }
             } ?? false
         }
+    }
+}
+
+extension DaemonConfiguration {
+    /// The monmap with which this monitor starts on a store, on this host.
+    func monMapAtStart(on store: any KeyValueReader) throws -> MonMap {
+        try MonMap.atStart(on: store, installed: installed.daemonVersion, keyring: monitorKeyring)
     }
 }
 

@@ -13,11 +13,13 @@ final class InstalledCeph: Sendable {
         let version: ProgramVersion
     }
 
-    /// The version of the `ceph` command. It names versions and chooses defaults, but proves nothing about the daemons.
+    /// The version of the `ceph` command. It names versions, but proves nothing about the daemons.
     let clientVersion: ProgramVersion?
     private let monitorPaths: [String]
+    private let otherDaemonPaths: [String]
     private let environment: [String: String]
     private let answers = NIOLockedValueBox<[Daemon]?>(nil)
+    private static let otherDaemons = ["ceph-mgr", "ceph-osd", "ceph-mds"]
 
     /// Runs no program yet.
     /// - Parameter program: the name under which this process was started. Its directory is searched in addition to `PATH`.
@@ -26,6 +28,7 @@ final class InstalledCeph: Sendable {
         let searched = (environment["PATH"] ?? "/usr/bin").split(separator: ":").map(String.init)
             .filter { $0.hasPrefix("/") }
         monitorPaths = Self.files(named: ["ceph-mon"], in: own + searched)
+        otherDaemonPaths = Self.files(named: Self.otherDaemons, in: own + searched)
         clientVersion =
             Self.files(named: ["ceph"], in: own + searched).lazy.compactMap(Self.version(inScript:)).first
         self.environment = environment
@@ -43,12 +46,16 @@ final class InstalledCeph: Sendable {
             ?? daemons.min { $0.version.isOlder(than: $1.version) }
     }
 
-    /// The version for which a new store is made; nil on a host without Ceph.
-    var version: ProgramVersion? {
-        [monitor?.version, clientVersion].compactMap(\.self).first { $0.release != .unknown }
+    /// The version of the daemons that a new cluster must admit; nil on a host without daemons.
+    var daemonVersion: ProgramVersion? {
+        let daemons = monitor.map { [$0] } ?? otherDaemonPaths.map(ask)
+        return daemons.map(\.version).filter { $0.release != .unknown }.min { $0.isOlder(than: $1) }
     }
 
-    var release: CephRelease? { version?.release }
+    /// The release of the daemons, or else of the client; nil on a host without Ceph.
+    var release: CephRelease? {
+        [monitor?.version, clientVersion].compactMap(\.?.release).first { $0 != .unknown }
+    }
 
     /// The version that this program shows where it knows no cluster: the client's, if it supports that.
     var shownVersion: ProgramVersion {
@@ -88,8 +95,7 @@ final class InstalledCeph: Sendable {
             let monitor = ask(path)
             guard monitor.version.pretty.contains("swift-ceph-mon") else { return [monitor] }
         }
-        return Self.files(named: ["ceph-mgr", "ceph-osd", "ceph-mds"], in: [FileSystem.parent(of: path)]).map(
-            ask)
+        return Self.files(named: Self.otherDaemons, in: [FileSystem.parent(of: path)]).map(ask)
     }
 
     private func ask(_ path: String) -> Daemon {

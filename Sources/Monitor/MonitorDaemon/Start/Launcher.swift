@@ -36,9 +36,10 @@ package enum Launcher {
                 Terminal.print("\(version.pretty), swift-ceph-mon \(BuildIdentity.description)")
                 return .ended(0)
             case .generateKeyring(let path):
-                let installed = InstalledCeph(environment: environment).version
+                let installed = InstalledCeph(environment: environment)
                 let cluster = NewCluster(requested: commandLine.release, installed: installed)
                 try MonitorKeyring.write(to: path, kind: cluster.kindOfKeys)
+                if let warning = cluster.clientWarning { Terminal.note(warning) }
                 return .ended(0)
             default: break
             }

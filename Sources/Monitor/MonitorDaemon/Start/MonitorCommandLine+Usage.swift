@@ -14,7 +14,7 @@ extension MonitorCommandLine {
           --mkfs                   create the monitor's store and exit
           --fsid UUID              the cluster's fsid
           --release NAME           the Ceph release that a new cluster starts at, also for --generate-keyring.
-                                   Default: \(CephRelease.newest), or the release of an older installed Ceph
+                                   Default: \(CephRelease.newest), or the release of older installed daemons
           --mon-keyvaluedb ENGINE  leveldb or rocksdb (default: leveldb, unless Ceph 17 or later is installed)
           --monmap FILE            the initial monmap (default: built from mon_host)
           --keyring FILE           keyring with the mon. key; with --mkfs, also the cluster's initial keys

@@ -1,56 +1,34 @@
 import CephCluster
 import CephEncoding
+import ClusterFounding
 import MonitorServices
 
-/// Chooses the release and the ciphers of a new cluster: the newest release and only `aes256k`, unless something requires less.
+/// The release and the ciphers that `--generate-keyring` and `--mkfs` give a new cluster on this host, and their explanation.
 struct NewCluster {
-    let release: CephRelease
-    /// The version of Ceph whose features the cluster gets.
-    private let version: ProgramVersion
-    /// What has chosen the release; nil for the default.
-    private let cause: String?
-    private let monmap: MonMap
-    private let keyring: KeyRing
+    private let first: FirstMonMap
+    private let facts: ClusterFacts
+    private let installed: InstalledCeph
 
     /// - Parameters:
     ///   - requested: the value of `--release`.
-    ///   - monmap: the map of `--monmap`. Tools write their own release into it, so an installed Ceph comes first.
+    ///   - monmap: the members, with the settings of `--monmap`.
     init(
-        requested: CephRelease?, installed: ProgramVersion?, monmap: MonMap? = nil,
+        requested: CephRelease?, installed: InstalledCeph, monmap: MonMap = MonMap(),
         keyring: KeyRing = KeyRing()
     ) {
-        if let requested {
-            release = requested
-            cause = "--release asks for \(requested)"
-        } else if let installed, Self.canRead(keyring, installed) {
-            release = min(max(installed.release, .pacific), .newest)
-            cause = "Ceph \(installed.short) is installed"
-        } else if let monmap {
-            release = min(monmap.release, .newest)
-            cause = "the given monmap has release \(monmap.release)"
-        } else {
-            release = .newest
-            cause = nil
-        }
-        version = installed.flatMap { [release] in $0.release == release ? $0 : nil } ?? .typical(of: release)
-        self.monmap = monmap ?? MonMap()
-        self.keyring = keyring
+        self.installed = installed
+        facts = ClusterFacts(requested: requested, installed: installed.daemonVersion?.numbers, keys: keyring)
+        first = FirstMonMap(monmap, facts: facts)
     }
 
-    /// A Ceph that cannot read the cluster's keys cannot be part of the cluster, and therefore requires nothing.
-    private static func canRead(_ keyring: KeyRing, _ version: ProgramVersion) -> Bool {
-        MonFeatures.backported(to: version.numbers).contains(.cephxAES256K) || !keyring.hasSecureKey
-    }
-
-    /// Nil if the cluster has only the weak cipher.
-    var ciphers: CipherSettings? {
-        CipherSettings(ofNewCluster: monmap, version: version, keyring: keyring)
-    }
-
-    var kindOfKeys: CryptoKey.Kind { ciphers?.preferred ?? .aes }
+    var monmap: MonMap { first.map }
+    var release: CephRelease { monmap.minMonRelease }
+    var kindOfKeys: CryptoKey.Kind { monmap.ciphers.preferred }
 
     /// Whether the cluster has the newest release, and refuses the weak cipher.
-    var isDefault: Bool { release == .newest && (keyring.keys.isEmpty || ciphers?.allowed == [.aes256k]) }
+    var isDefault: Bool {
+        release == .newest && (facts.keys.keys.isEmpty || monmap.ciphers.allowed == [.aes256k])
+    }
 
     /// The line with which `--mkfs` explains the choice.
     var summary: String {
@@ -59,24 +37,42 @@ struct NewCluster {
                 "a new cluster starts at release \(release); for older daemons or clients, pass --release to "
                 + "--generate-keyring and --mkfs"
         }
-        let because = cause.map { ", because \($0)" } ?? ""
-        return "a new cluster starts at release \(release)\(because)\(cipherRemark)"
+        return "a new cluster starts at release \(release)\(reason)\(cipherRemark)"
+    }
+
+    /// Says that this host's `ceph` command cannot log in with new keys; nil if it can, or if there is none.
+    var clientWarning: String? {
+        guard kindOfKeys.isSecure, let client = installed.clientVersion,
+            !MonFeatures.backported(to: client.numbers).contains(.cephxAES256K)
+        else { return nil }
+        return
+            "this host's ceph command is \(client.short), and cannot use the \(kindOfKeys) keys of a new cluster; use monctl "
+            + "instead. To admit such clients with a weak cipher, pass --release to --generate-keyring and --mkfs"
+    }
+
+    private var version: ProgramVersion {
+        installed.daemonVersion.flatMap { $0.release == release ? $0 : nil } ?? .typical(of: release)
+    }
+
+    private var reason: String {
+        switch first.cause {
+        case .requested: ", because --release asks for \(release)"
+        case .installed: ", because Ceph \((installed.daemonVersion ?? version).short) is installed"
+        case .givenMap: ", because the given monmap has release \(release)"
+        case .osdMap, .none: ""
+        }
     }
 
     private var cipherRemark: String {
         let weakness = "the weak cipher aes (CVE-2025-30156)"
-        guard !keyring.keys.isEmpty else { return "" }
-        guard let ciphers else {
+        guard !facts.keys.keys.isEmpty else { return "" }
+        guard monmap.hasCiphers else {
             let mismatch =
                 ", and its daemons cannot read the keyring's aes256k keys: pass --release to --generate-keyring too"
-            return "; Ceph \(version.short) has only \(weakness)\(keyring.hasSecureKey ? mismatch : "")"
+            return "; Ceph \(version.short) has only \(weakness)\(facts.hasSecureKey ? mismatch : "")"
         }
-        guard ciphers.allowed.contains(.aes) else { return "" }
-        let source = keyring.keys.values.contains { $0.key.kind == .aes } ? "keyring" : "monmap"
+        guard monmap.ciphers.allowed.contains(.aes) else { return "" }
+        let source = facts.keys.keys.values.contains { $0.key.kind == .aes } ? "keyring" : "monmap"
         return "; it allows \(weakness), because the given \(source) has it"
     }
-}
-
-extension KeyRing {
-    fileprivate var hasSecureKey: Bool { keys.values.contains(where: \.key.kind.isSecure) }
 }

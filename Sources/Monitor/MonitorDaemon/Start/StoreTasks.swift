@@ -31,18 +31,13 @@ enum StoreTasks {
                 level: -1)
         }
         let engine = try engineOfNewStore(configuration)
-        var map = try InitialMonMap.make(configuration)
+        let members = try InitialMonMap.make(configuration)
         // The release decides which options exist, and so whether cephx is on.
         var versioned = configuration
-        versioned.options.release =
-            map.isOfNewCluster ? try newCluster(configuration, keyring: nil).release : map.release
+        versioned.options.release = try (newCluster(members, configuration)?.monmap ?? members).encodingLevel
         let keyring = try firstKeys(versioned)
-        let cluster = map.isOfNewCluster ? try newCluster(configuration, keyring: keyring) : nil
-        if let cluster {
-            map.minMonRelease = cluster.release
-            // The first start could not derive these, because the store's keyring lacks the key of mon.
-            map.ciphers = cluster.ciphers ?? CipherSettings()
-        }
+        let cluster = try newCluster(members, configuration, keyring: keyring)
+        let map = cluster?.monmap ?? members
         var osdmap: ByteBuffer?
         if let path = configuration.commandLine.osdMap {
             let data = try Files.contents(of: path, for: "the osdmap")
@@ -53,18 +48,22 @@ enum StoreTasks {
         try DeclinedRelease(configuration: configuration).record()
         try MonitorDataDirectory.mkfs(
             MonitorMkfs(monmap: map, keyring: keyring, osdmap: osdmap), in: directory, engine: engine)
-        if map.release >= .reef {
-            let isInstalled = configuration.version.release == map.release
-            try writeOrigin(isInstalled ? configuration.version : .typical(of: map.release), to: directory)
+        if let release = map.release, release >= .reef {
+            let isInstalled = configuration.version.release == release
+            try writeOrigin(isInstalled ? configuration.version : .typical(of: release), to: directory)
         }
         log.note("created monfs at \(directory) for mon.\(configuration.id)")
         if let cluster { log.note(cluster.summary, level: cluster.isDefault ? 0 : -1) }
+        if let warning = cluster?.clientWarning { log.note(warning, level: -1) }
     }
 
-    static func newCluster(_ configuration: DaemonConfiguration, keyring: ByteBuffer?) throws -> NewCluster {
-        NewCluster(
-            requested: configuration.commandLine.release, installed: configuration.installed.version,
-            monmap: try InitialMonMap.given(configuration),
+    /// Nil if the monmap is that of a running cluster.
+    private static func newCluster(
+        _ members: MonMap, _ configuration: DaemonConfiguration, keyring: ByteBuffer? = nil
+    ) throws -> NewCluster? {
+        guard members.isOfNewCluster else { return nil }
+        return NewCluster(
+            requested: configuration.commandLine.release, installed: configuration.installed, monmap: members,
             keyring: try keyring.map(KeyRing.init(bytes:)) ?? KeyRing())
     }
 
@@ -217,7 +216,7 @@ enum StoreTasks {
         let directory = configuration.dataDirectory
         try requireStore(in: directory)
         let map = try MonMap.stored(in: SnapshotStore(path: "\(directory)/store.db"))
-        try Files.write(CephEncoder.encode(map, level: map.release).readableBytesView, toPublic: path)
+        try Files.write(CephEncoder.encode(map, level: map.encodingLevel).readableBytesView, toPublic: path)
         StandardError.write("wrote monmap to \(path)\n")
     }
 
@@ -249,14 +248,14 @@ enum StoreTasks {
         defer { Files.giveToOwner(ofDirectory: configuration.dataDirectory) }
         try refuseLostLog(in: configuration.dataDirectory)
         let given = map.ciphers
-        let givenRelease = map.release
-        try inject(&map, into: open(configuration) { Terminal.note($0) })
+        let givenRelease = map.encodingLevel
+        try inject(&map, into: open(configuration) { Terminal.note($0) }, configuration)
         if map.ciphers.allowed != given.allowed {
             Terminal.note("\(path) has only the default cipher settings, so the cluster keeps its own")
         }
-        if map.release != givenRelease {
+        if map.encodingLevel != givenRelease {
             Terminal.note(
-                "\(path) has an older release, so the cluster keeps \(map.release) and its features")
+                "\(path) has an older release, so the cluster keeps \(map.minMonRelease) and its features")
         }
         if let lockout = lockout(in: configuration) { Terminal.note("warning: \(lockout)") }
     }
@@ -280,10 +279,14 @@ enum StoreTasks {
             .lockout
     }
 
-    private static func inject(_ map: inout MonMap, into store: any DatabaseStore) throws {
+    private static func inject(
+        _ map: inout MonMap, into store: any DatabaseStore, _ configuration: DaemonConfiguration
+    ) throws {
         let last = try store.version(.lastCommitted(StorePrefix.monMap)) ?? 0
+        // The release and the ciphers of a new store protect no data yet.
+        let hasData = try last > 0 || store.version(.lastCommitted(StorePrefix.osdMap)) != nil
         // An unreadable map is a reason to inject one.
-        if last > 0, let old = try? MonMap.stored(in: store) {
+        if hasData || map.release == nil, let old = try? configuration.monMapAtStart(on: store) {
             map.keepCiphers(of: old)
             // The store's records have the encodings of the old map's release, which an older monmaptool does not know.
             map.minMonRelease = max(map.minMonRelease, old.minMonRelease)
@@ -292,11 +295,11 @@ enum StoreTasks {
         // Use an epoch above all existing ones, so that none is overwritten.
         map.epoch = max(1, UInt32(clamping: last + 1))
         var transaction = StoreTransaction()
-        let value = CephEncoder.encode(map, level: map.release)
+        let value = CephEncoder.encode(map, level: map.encodingLevel)
         transaction.put(StorePrefix.monMap, UInt64(map.epoch), value)
         transaction.put(
             StorePrefix.monMap, "latest",
-            CephEncoder.encode(LatestMonMap(version: UInt64(map.epoch), map: map), level: map.release))
+            CephEncoder.encode(LatestMonMap(version: UInt64(map.epoch), map: map), level: map.encodingLevel))
         transaction.put(.lastCommitted(StorePrefix.monMap), version: UInt64(map.epoch))
         if last == 0 { transaction.put(.firstCommitted(StorePrefix.monMap), version: UInt64(map.epoch)) }
         try store.apply(transaction, sync: true)

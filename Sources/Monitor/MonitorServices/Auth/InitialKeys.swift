@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import Consensus
 import MonitorStore
 
@@ -15,18 +16,16 @@ extension KeyRing {
 }
 
 extension CipherSettings {
-    /// The cipher settings of a new cluster: those of the monmap that was given to `mkfs`, or else the strict ones. They allow
-    /// every key that was given. Nil if the cluster's version of Ceph has only the weak cipher.
-    package init?(ofNewCluster map: MonMap, version: ProgramVersion, keyring: KeyRing) {
-        guard MonFeatures.backported(to: version.numbers).contains(.cephxAES256K) else { return nil }
-        let chosen = map.ciphers == CipherSettings() ? .strict : map.ciphers
-        self = chosen.allowing(keyring.keys.values.map(\.key))
-    }
-
+    /// The cipher settings that the first quorum commits; nil if the cluster's version of Ceph has only the weak cipher.
     static func initial(for settings: some MonitorSettings, store: any KeyValueReader) throws
         -> CipherSettings?
     {
-        CipherSettings(
-            ofNewCluster: settings.monmap, version: settings.version, keyring: try .initial(in: store))
+        let keys = try KeyRing.initial(in: store).keys.values.map(\.key)
+        if settings.monmap.hasCiphers { return settings.monmap.ciphers.allowing(keys) }
+        // The first quorum may have raised the release to one that has ciphers.
+        guard MonFeatures.backported(to: settings.version.numbers).contains(.cephxAES256K) else { return nil }
+        // A rebuilt store without cipher settings has only weak keys, like an upgraded cluster.
+        let hasKeys = try store.version(.lastCommitted(StorePrefix.auth)) != nil
+        return hasKeys ? CipherSettings() : .strict.allowing(keys)
     }
 }

@@ -13,8 +13,9 @@ package protocol MonitorSettings: AnyObject {
 }
 
 extension MonitorSettings {
-    /// The monmap's `min_mon_release`, but at least 16.2. All code that depends on a release reads it here.
-    package var release: CephRelease { monmap.release }
+    /// The monmap's `min_mon_release`, but at least 16.2. All code that depends on a release reads it here. A monmap that
+    /// names none leaves the release at which the monitor already runs.
+    package var release: CephRelease { monmap.release ?? options.release }
 
     /// Encodes a record for this cluster's release.
     /// - Parameter features: the feature bits that the record's readers support.

@@ -53,6 +53,7 @@ package final class MonMapService: ServiceState, PaxosService {
         if !context.options.bool(.mon_debug_no_initial_persistent_features) {
             pending.persistentFeatures = .supported(by: context.release).subtracting(.ofPointReleases)
             pending.persistentFeatures.formUnion(.backported(to: context.version.numbers))
+            if pending.hasCiphers { pending.persistentFeatures.formUnion(.cephxAES256K) }
         }
         environment.log(10, .mon, "create_initial current monmap \(pending.count) monitors")
     }

@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import ClusterFounding
 import Consensus
 import MonitorStore
 import NIOCore
@@ -29,7 +30,7 @@ package struct MonitorMkfs: Sendable {
         initial.epoch = 0
         transaction.put(
             .initialMonMap,
-            CephEncoder.encode(initial, level: initial.release))
+            CephEncoder.encode(initial, level: initial.encodingLevel))
         if let osdmap { transaction.put(StorePrefix.mkfs, "osdmap", osdmap) }
         if let keyring { transaction.put(.initialKeyring, keyring) }
         transaction.put(
@@ -39,8 +40,21 @@ package struct MonitorMkfs: Sendable {
 }
 
 extension MonMap {
-    /// Reads the monmap that a monitor starts with. The store's monmap overrides the configuration
-    /// (`obtain_monmap`).
+    /// The monmap that a monitor starts with: the stored one, with its release and ciphers resolved.
+    /// - Parameters:
+    ///   - installed: the version of the Ceph daemons on this host.
+    ///   - keyring: the monitor's own keyring.
+    /// - Throws: ``MonitorStartError`` if the store is corrupt.
+    package static func atStart(
+        on store: any KeyValueReader, installed: @autoclosure () -> ProgramVersion? = nil,
+        keyring: KeyRing = KeyRing()
+    ) throws -> MonMap {
+        try MonitorStartError.naming {
+            try stored(in: store).resolved(in: store, installed: installed()?.numbers, keyring: keyring)
+        }
+    }
+
+    /// Reads a store's monmap, which overrides the configuration (`obtain_monmap`).
     /// - Throws: ``MonitorStartError`` if the store's monmap is missing or corrupt.
     package static func stored(in store: any KeyValueReader) throws -> MonMap {
         try MonitorStartError.naming {

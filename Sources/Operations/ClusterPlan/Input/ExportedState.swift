@@ -43,7 +43,7 @@ package struct ExportedState {
 
     /// A store with the newest version of each map. The monitor creates the missing services when it starts.
     package func makeStore() throws -> any KeyValueReader {
-        let release = monMap.release
+        let release = monMap.encodingLevel
         var changes = MonitorMkfs(monmap: monMap, keyring: nil).transaction
         changes.put(.joined, version: 1)
         changes.putOnly(StorePrefix.monMap, monMap.epoch, monMap.encoded(level: release))

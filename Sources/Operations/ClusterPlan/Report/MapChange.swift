@@ -25,7 +25,7 @@ struct MapChange: Sendable {
     static func all(from before: SandboxState, to after: SandboxState, configKeys: [ConfigKeyChange])
         -> [MapChange]
     {
-        let release = after.monMap.release
+        let release = after.monMap.encodingLevel
         func compare<Map: CephDumpable & Equatable>(_ name: String, _ old: Map, _ new: Map) -> [MapChange] {
             guard old != new else { return [] }
             return ValueDifference.all(

@@ -84,7 +84,7 @@ struct AccessRisks {
         return (clients ?? []).filter {
             [.client, .mds, .mgr].contains($0.type) && added & ~$0.features.rawValue != 0
         }.map {
-            let release = $0.features.namedRelease(at: after.monMap.release)
+            let release = $0.features.namedRelease(at: after.monMap.encodingLevel)
             return PlanRisk(
                 severity: .outage, code: "CLIENTS_LOCKED_OUT",
                 message: "\(counted($0.count, "connected \($0.type.name)")) at \(release) locked out: "

@@ -176,7 +176,7 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
                 formatter.object("monmap") { stored.map.dump(to: &$0) }
             }
         } else {
-            try output.write(stored.map.text(at: max(stored.map.minMonRelease, .pacific)))
+            try output.write(stored.map.text(at: stored.map.encodingLevel))
             if stored.hasUnfinishedSync {
                 try output.line("(the store's sync from another monitor did not finish)")
             }

@@ -19,28 +19,37 @@ struct Rebuild: ParsableCommand, StoreWritingCommand {
             Turns the maps collected by 'ceph-objectstore-tool --op update-mon-db' into a store that a \
             monitor can start on. Client keys that are not in --keyring, the configuration database and \
             file systems are lost; 'rescue' recovers more. The new monmap comes from --monmap, or from \
-            mon_host and fsid in ceph.conf (-c, CEPH_CONF or /etc/ceph/ceph.conf) with the names in \
-            --mon-ids.
+            the monitors in ceph.conf (-c, CEPH_CONF or /etc/ceph/ceph.conf) with the names in --mon-ids. \
+            Its release and ciphers follow from the OSD maps and the keys.
             """, shouldDisplay: false)
 
     @OptionGroup var store: StoreArgument
     @Option(help: "a keyring with the keys of mon. and client.admin") var keyring: String?
-    @Option(parsing: .upToNextOption, help: "monitor names, in the order of mon_host (default: a b c …)")
+    @Option(
+        parsing: .upToNextOption, help: "monitor names, in the order of their addresses (default: a b c …)")
     var monIds: [String] = []
+    @Argument(help: .hidden) var positionalIds: [String] = []
+    @Option(name: .customShort("m"), help: "monitor addresses, in place of mon_host") var monHost: String?
     @Option(help: "a monmap file, as created by monmaptool") var monmap: String?
     @Option(name: .shortAndLong, help: "path of ceph.conf") var conf: String?
     @Flag(help: "continue even if local OSDs have newer osdmaps and would delete pools") var yes = false
     @OptionGroup var undo: UndoOption
 
     func run() throws {
-        var rebuild = StoreRebuild(keyring: try readKeyring(), monMap: try makeMonMap())
-        rebuild.monMap.epoch = 0
+        let keyring = try readKeyring()
+        let configuration = try ClusterConfiguration(path: conf, hosts: monHost)
+        let members = try readMonMap(configuration) ?? configuration.monitors(named: monIds + positionalIds)
         try StoreAge.refuseOld(store.directory.database, unless: yes, isAlone: true)
         let database = try store.openForWriting()
+        let rebuild = try StoreRebuild(
+            database, members: members, keyring: keyring, options: configuration.options)
         try undo.record(in: store.directory) { log in
-            Terminal.note(rebuild.monMap.text(at: .pacific))
+            Terminal.note(rebuild.monMap.text(at: rebuild.monMap.encodingLevel))
             try rebuild.apply(to: database) { try log.apply($0, to: database) }
         }
+        guard configuration.usesCephX else { return }
+        if let warning = rebuild.weakKeysWarning { Terminal.note("warning: \(warning)") }
+        if let lockout = rebuild.lockout { Terminal.note("warning: \(lockout). Then run rebuild again") }
     }
 
     private func readKeyring() throws -> KeyRing? {
@@ -57,29 +66,19 @@ struct Rebuild: ParsableCommand, StoreWritingCommand {
         return ring
     }
 
-    private func makeMonMap() throws -> MonMap {
-        if let monmap {
-            let bytes = try FileSystem.contents(of: monmap)
-            do {
-                return try MonMap.decode(from: ByteBuffer(bytes: bytes))
-            } catch {
-                throw ToolError.corrupt(
-                    "\(monmap) is not a valid monmap: \(error); create one with `monmaptool "
-                        + "--create` or `ceph mon getmap -o FILE`"
-                )
-            }
-        }
-        let standard = "/etc/ceph/ceph.conf"
-        guard
-            let path = conf ?? Invocation.cephConfiguration
-                ?? (FileSystem.exists(standard) ? standard : nil)
-        else {
-            throw ValidationError(
-                "cannot determine the monitors: \(standard) does not exist; pass --monmap FILE, "
-                    + "or -c with a ceph.conf that sets fsid and mon_host"
+    /// The map of `--monmap`, or of the option `monmap`; nil without either.
+    private func readMonMap(_ configuration: ClusterConfiguration) throws -> MonMap? {
+        let path = monmap ?? configuration.options.expand(configuration.options.string(.monmap))
+        guard !path.isEmpty else { return nil }
+        let bytes = try FileSystem.contents(of: path)
+        do {
+            return try MonMap.decode(from: ByteBuffer(bytes: bytes))
+        } catch {
+            throw ToolError.corrupt(
+                "\(path) is not a valid monmap: \(error); create one with `monmaptool "
+                    + "--create` or `ceph mon getmap -o FILE`"
             )
         }
-        return try MonMap(configurationFile: path, names: monIds)
     }
 }
 

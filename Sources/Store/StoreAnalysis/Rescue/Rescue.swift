@@ -2,6 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephPlacement
+import ClusterFounding
 import MonitorStore
 import NIOCore
 
@@ -173,7 +174,7 @@ package struct Rescue {
         }
         if !services.contains(where: { $0.kind.service == StorePrefix.mgr }) {
             // Ceph's rebuild leaves first_committed out, which `check` reports as an error.
-            var transaction = StoreRebuild.managerMap()
+            var transaction = StoreRebuild.managerMap(at: release)
             transaction.put(.firstCommitted(StorePrefix.mgr), version: 1)
             try apply(transaction)
         }
@@ -242,21 +243,15 @@ package struct Rescue {
         try apply(transaction)
     }
 
-    /// Derives the monmap's release and ciphers if no old monmap exists. The monitors had at least the release
-    /// that the OSD map requires. The daemons' keys use the cluster's ciphers. The weak cipher may have been shut out, so it
-    /// is allowed only if a known key needs it.
+    /// Derives the monmap's settings if no old monmap exists.
     private mutating func deduceSettings() {
+        let facts = ClusterFacts(keys: KeyRing(authKeys.state.keys), osdRelease: osdMap.requireOSDRelease)
+        let first = FirstMonMap(monMap, facts: facts)
+        monMap = first.map
+        monMap.persistentFeatures = first.features
         monMap.created = osdMap.created
         // The cephadm module parses this time, and does not load if it is zero.
         monMap.lastChanged = osdMap.modified
-        monMap.minMonRelease = osdMap.requireOSDRelease
-        let daemons = authKeys.state.keys.secrets.filter { [.osd, .mds, .mgr].contains($0.key.type) }
-        let isSecure = !daemons.isEmpty && daemons.allSatisfy { $0.value.key.kind.isSecure }
-        if isSecure { monMap.ciphers = .strict.allowing(authKeys.state.keys.secrets.values.map(\.key)) }
-        guard monMap.minMonRelease >= .pacific else { return }
-        monMap.persistentFeatures = .supported(by: monMap.minMonRelease)
-        // The first 20.2 release lacks these features, and must be able to open the store.
-        if !isSecure { monMap.persistentFeatures.subtract([.cephxAES256K, .nvmeofBeaconDiff]) }
     }
 
     private func writeMonMap(_ apply: (StoreTransaction) throws -> Void) throws {

@@ -10,7 +10,7 @@ import TestClusters
 final class SoleMember: MonitorSettings, QuorumView {
     private let environment: SteppedEnvironment
     let name = "a"
-    var monmap: MonMap { didSet { options.release = monmap.release } }
+    var monmap: MonMap { didSet { options.release = monmap.encodingLevel } }
     var options: MonitorOptions { didSet { tunables = MonitorTunables(options) } }
     private(set) lazy var tunables = MonitorTunables(options)
     var state = MemberState.initializing
@@ -31,7 +31,7 @@ final class SoleMember: MonitorSettings, QuorumView {
         self.options = options
         monmap = try MonMap.stored(in: environment.store)
         since = environment.monotonicTime
-        self.options.release = monmap.release
+        self.options.release = monmap.encodingLevel
         self.options.identity.name = AuthEntityName(.mon, name)
     }
 

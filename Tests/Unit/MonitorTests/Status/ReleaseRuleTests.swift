@@ -33,8 +33,8 @@ import Testing
     }
 
     private static func canOpen(_ map: MonMap, _ version: ProgramVersion) -> Bool {
-        features(of: version).isSuperset(of: map.requiredFeatures) && version.release >= map.release
-            && version.release.rawValue <= map.release.rawValue + 2
+        features(of: version).isSuperset(of: map.requiredFeatures) && version.release >= map.encodingLevel
+            && version.release.rawValue <= map.encodingLevel.rawValue + 2
     }
 
     private func vote(of host: Host, on map: MonMap) -> Voter {
@@ -61,12 +61,12 @@ import Testing
         let votes = hosts.map { vote(of: $0, on: map) }
         #expect(
             votes.allSatisfy {
-                $0.release >= map.release && $0.monFeatures.isSuperset(of: map.requiredFeatures)
+                $0.release >= map.encodingLevel && $0.monFeatures.isSuperset(of: map.requiredFeatures)
             })
         guard !leader.runsCephMon else {
             return Self.raisedByCephMon(map, votes.map { ($0.release, $0.monFeatures) })
         }
-        return QuorumTerms(of: votes, at: map.release, required: map.requiredFeatures).raising(map)
+        return QuorumTerms(of: votes, at: map.encodingLevel, required: map.requiredFeatures).raising(map)
     }
 
     private func initialMap(_ version: ProgramVersion) -> MonMap {

@@ -1,0 +1,76 @@
+import CephCluster
+import CephCommon
+import CephEncoding
+import CephPlacement
+import MonitorStore
+
+/// The facts about a cluster that decide the release and the ciphers of its first monmap.
+package struct ClusterFacts {
+    /// The value of `--release`.
+    package var requested: CephRelease?
+    /// The version of the Ceph daemons on this host, such as `[19, 2, 6]`; nil if there are none.
+    package var installed: [Int]?
+    /// The keys that the cluster has, or that a new cluster is given.
+    package var keys: KeyRing
+    /// `require_osd_release` of the newest osdmap; nil for a new cluster.
+    package var osdRelease: CephRelease?
+
+    package init(
+        requested: CephRelease? = nil, installed: [Int]? = nil, keys: KeyRing = KeyRing(),
+        osdRelease: CephRelease? = nil
+    ) {
+        self.requested = requested
+        self.installed = installed
+        self.keys = keys
+        self.osdRelease = osdRelease
+    }
+
+    /// Reads the facts that a store holds before its first start.
+    package init(in store: some KeyValueReader) throws {
+        self.init(
+            keys: try store.keysBeforeFirstStart(),
+            osdRelease: try store.newestFullOSDMap()?.requireOSDRelease)
+    }
+
+    /// Whether any key has a cipher that only 19.2.6, 20.2.4 and later can read.
+    package var hasSecureKey: Bool { keys.keys.values.contains(where: \.key.kind.isSecure) }
+
+    /// Whether a daemon has a weak key, and may therefore know no other cipher.
+    var hasWeakDaemonKey: Bool {
+        keys.keys.contains { [.osd, .mds, .mgr].contains($0.key.type) && !$0.value.key.kind.isSecure }
+    }
+}
+
+extension KeyValueReader {
+    /// The newest osdmap that is stored in full; nil if the store has none.
+    package func newestFullOSDMap() throws -> OSDMap? {
+        for counter in [StoreKey.lastCommitted(StorePrefix.osdMap), .fullLatest(StorePrefix.osdMap)] {
+            guard let epoch = try version(counter) else { continue }
+            let key = StoreKey.full(StorePrefix.osdMap, epoch)
+            guard let value = try value(of: key) else { continue }
+            return try CephDecoder.decode(OSDMap.self, from: value, named: key.description)
+        }
+        return nil
+    }
+
+    /// The keys that a rebuild has committed, or else those that `--mkfs` was given.
+    fileprivate func keysBeforeFirstStart() throws -> KeyRing {
+        guard let last = try version(.lastCommitted(StorePrefix.auth)), last > 0 else {
+            return try value(of: .initialKeyring).map { try KeyRing(bytes: $0) } ?? KeyRing()
+        }
+        var state = AuthFull()
+        if let latest = try version(.fullLatest(StorePrefix.auth)),
+            let full = try value(of: .full(StorePrefix.auth, latest))
+        {
+            state = try CephDecoder.decode(AuthFull.self, from: full, named: "auth/full_\(latest)")
+        }
+        // A missing version is reported when the monitor loads the service.
+        while state.keys.version < last,
+            let next = try value(of: StoreKey(StorePrefix.auth, "\(state.keys.version + 1)"))
+        {
+            try state.apply(
+                CephDecoder.decode(AuthVersion.self, from: next, named: "auth/\(state.keys.version + 1)"))
+        }
+        return KeyRing(state.keys)
+    }
+}

@@ -1,0 +1,94 @@
+import CephCluster
+import CephEncoding
+
+/// The first monmap of a store, from `--mkfs` or from a recovery. This is the only place that chooses a release and ciphers
+/// for a cluster that has no monmap of its own.
+package struct FirstMonMap {
+    /// The fact that has chosen the release.
+    package enum Cause {
+        case requested, installed, givenMap, osdMap
+        /// Nothing asks for less than the newest release.
+        case none
+    }
+
+    package private(set) var map: MonMap
+    package let cause: Cause
+
+    /// - Parameter given: the members, with any release and ciphers that a tool has written.
+    package init(_ given: MonMap, facts: ClusterFacts) {
+        map = given
+        let hasAES256K: Bool
+        if let osdRelease = facts.osdRelease {
+            cause = given.isFromQuorum ? .givenMap : .osdMap
+            // The settings in a map from `ceph mon getmap` are the cluster's own, whereas a tool only writes its defaults.
+            if given.isFromQuorum {
+                map.minMonRelease = max(given.minMonRelease, osdRelease)
+                return
+            }
+            // A release cannot be lowered again, so this is the lowest one that the facts allow. The first quorum then raises
+            // it to the installed Ceph, as after an upgrade.
+            map.minMonRelease = max(osdRelease, facts.hasSecureKey ? .squid : .unknown)
+            hasAES256K = Self.hadAES256K(map, facts)
+        } else {
+            (map.minMonRelease, cause) = Self.releaseOfNewCluster(given, facts)
+            hasAES256K = Self.hasAES256K(at: map.minMonRelease, installed: facts.installed)
+        }
+        map.ciphers = hasAES256K ? Self.ciphers(given, facts) : CipherSettings()
+    }
+
+    /// The features for a map that is stored as committed. Those of point releases are left out unless the cluster is known
+    /// to have them, so that the first version of the release can open the store.
+    package var features: MonFeatures {
+        guard map.minMonRelease >= .pacific else { return [] }
+        let all = MonFeatures.supported(by: map.minMonRelease)
+        return map.hasCiphers ? all.union(.cephxAES256K) : all.subtracting(.ofPointReleases)
+    }
+
+    /// A Ceph that cannot read the cluster's keys cannot be part of the cluster, and therefore requires nothing. Tools write
+    /// their own release into a monmap, so the installed daemons come first.
+    private static func releaseOfNewCluster(_ given: MonMap, _ facts: ClusterFacts) -> (CephRelease, Cause) {
+        if let requested = facts.requested { return (requested, .requested) }
+        if let installed = facts.installed, installed.hasAES256K || !facts.hasSecureKey {
+            return (min(max(installed.release, .pacific), .newest), .installed)
+        }
+        if let release = given.release, release >= .tentacle || !facts.hasSecureKey {
+            return (min(release, .newest), .givenMap)
+        }
+        return (.newest, .none)
+    }
+
+    /// Whether a new cluster's version of Ceph has the cipher. Most installations of 19.2 do not.
+    private static func hasAES256K(at release: CephRelease, installed: [Int]?) -> Bool {
+        guard let installed, installed.release == release else { return release >= .tentacle }
+        return installed.hasAES256K
+    }
+
+    /// Whether a recovered cluster's version of Ceph has the cipher. Keys that are all weak are no proof of the opposite, if
+    /// the tool that wrote the map had it.
+    private static func hadAES256K(_ map: MonMap, _ facts: ClusterFacts) -> Bool {
+        if facts.hasSecureKey { return true }
+        guard map.minMonRelease >= .squid, facts.installed?.hasAES256K != false else { return false }
+        return map.hasCiphers || (facts.keys.keys.isEmpty && map.minMonRelease >= .tentacle)
+    }
+
+    /// The given map's settings, or else the strict ones. They allow a weak cipher only for a key that needs it.
+    private static func ciphers(_ given: MonMap, _ facts: ClusterFacts) -> CipherSettings {
+        var settings = given.ciphers
+        if settings == CipherSettings() {
+            settings = .strict
+            if facts.osdRelease != nil, facts.hasWeakDaemonKey { settings.service = .aes }
+        }
+        return settings.allowing(facts.keys.keys.values.map(\.key))
+    }
+}
+
+extension MonMap {
+    /// Whether a quorum has committed this map. A tool sets no features, unless the operator asks for them.
+    fileprivate var isFromQuorum: Bool { !persistentFeatures.isEmpty }
+}
+
+/// The numbers of a version of Ceph.
+extension [Int] {
+    fileprivate var release: CephRelease { CephRelease(rawValue: UInt8(clamping: first ?? 0)) }
+    fileprivate var hasAES256K: Bool { MonFeatures.backported(to: self).contains(.cephxAES256K) }
+}

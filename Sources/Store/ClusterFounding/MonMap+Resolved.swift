@@ -1,0 +1,38 @@
+import CephCluster
+import CephCommon
+import CephEncoding
+import MonitorStore
+
+extension MonMap {
+    /// This map of a store, with the release and the ciphers at which a monitor runs. Ceph's `rebuild` and `--mkfs` leave the
+    /// release unknown, because ceph-mon always takes its own.
+    /// - Parameters:
+    ///   - installed: the version of the Ceph daemons on this host. It is asked for only before the first start.
+    ///   - keyring: the monitor's own keyring, whose key `--mkfs` does not put into the store.
+    package func resolved(
+        in store: some KeyValueReader, installed: @autoclosure () -> [Int]? = nil,
+        keyring: KeyRing = KeyRing()
+    ) throws -> MonMap {
+        let isFirst =
+            try epoch == 0
+            || (persistentFeatures.isEmpty && store.value(of: .lastCommitted(StorePrefix.monMap)) == nil)
+        guard isFirst else { return release == nil ? try withRelease(ofOSDMapIn: store) : self }
+        var facts = try ClusterFacts(in: store)
+        if facts.osdRelease == nil {
+            guard release == nil else { return self }
+            for (name, auth) in keyring.keys { facts.keys.keys[name] = auth }
+        }
+        facts.installed = installed()
+        return FirstMonMap(self, facts: facts).map
+    }
+
+    /// A committed map has no release if it is older than 11.2, or if an old `monmaptool` has made it for `--inject-monmap`.
+    private func withRelease(ofOSDMapIn store: some KeyValueReader) throws -> MonMap {
+        guard let required = try store.newestFullOSDMap()?.requireOSDRelease, required > .pacific else {
+            return self
+        }
+        var map = self
+        map.minMonRelease = required
+        return map
+    }
+}

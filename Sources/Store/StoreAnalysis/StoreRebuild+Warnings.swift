@@ -1,0 +1,42 @@
+import CephCluster
+import CephEncoding
+
+extension StoreRebuild {
+    /// Says why nobody could administer the rebuilt cluster with cephx, and what to do; nil if `client.admin` can.
+    package var lockout: String? {
+        let admin = AuthEntityName(.client, "admin")
+        guard let auth = keys.keys[admin] else {
+            return "the rebuilt store has no key of \(admin); pass a keyring that has it with --keyring"
+        }
+        guard auth.canGrantCapabilities(as: admin) else {
+            return
+                "\(admin) may not administer the rebuilt cluster; give it its capabilities with 'ceph-authtool KEYRING -n "
+                + "\(admin) --cap mon \"allow *\" --cap osd \"allow *\" --cap mds \"allow *\" --cap mgr \"allow *\"'"
+        }
+        guard !monMap.ciphers.allowed.contains(auth.key.kind) else { return nil }
+        return
+            "the given monmap does not allow the \(auth.key.kind) key of \(admin); pass the current key, or a map that was "
+            + "edited with 'monmaptool --auth-allowed-ciphers aes,aes256k FILE'"
+    }
+
+    /// Names the keys for which a cluster that knows a secure cipher allows the weak one; nil if there are none.
+    package var weakKeysWarning: String? {
+        let weak = keys.keys.filter { !$0.value.key.kind.isSecure }.map(\.key)
+        guard monMap.hasCiphers, monMap.ciphers.allowed.contains(.aes), let first = weak.first else {
+            return nil
+        }
+        let others = weak.count > 1 ? " and \(weak.count - 1) more" : ""
+        return
+            "the rebuilt cluster allows the weak cipher aes (CVE-2025-30156), for the key of \(first)\(others)"
+    }
+}
+
+extension EntityAuth {
+    fileprivate func canGrantCapabilities(as name: AuthEntityName) -> Bool {
+        guard let text = cap(for: "mon"), let cap = try? MonCap(text) else { return false }
+        return cap.grants.contains(where: \.allowsAll)
+            || cap.isCapable(
+                name, service: "auth", command: "auth caps", needs: [.read, .write, .execute],
+                peer: EntityAddress())
+    }
+}

@@ -1,0 +1,120 @@
+import CephCluster
+import CephEncoding
+import Foundation
+import TestSupport
+import Testing
+
+/// `rebuild` on the OSD maps of a real cluster, and the first start on its result.
+@Suite struct RebuiltStoreTests {
+    private struct Cluster {
+        let host: BareHost
+        var store: String { "\(host.directory)/mon.a" }
+
+        /// Keeps only the OSD maps of a recorded store, as `ceph-objectstore-tool --op update-mon-db` would collect them.
+        /// - Parameter release: the release for which the keys are generated.
+        init(of fixture: String, keysOf release: String) throws {
+            let path = "\(Fixtures.directory)/stores/\(fixture)"
+            let fsid = try Self.run([path, "ask", "fsid"]).text
+            host = try BareHost(fsid: fsid.trimmingCharacters(in: .newlines))
+            _ = try host.harness.directory.copy(of: path, as: "mon.a")
+            let prefixes = Set(try tool("list").text.split(separator: "\n").map { $0.prefix { $0 != "\t" } })
+            for prefix in prefixes.sorted() where prefix != "osdmap" {
+                try #require(try tool("rm-prefix", String(prefix), "--no-undo").status == 0)
+            }
+            for name in ["keyring", "min_mon_release"] {
+                try FileManager.default.removeItem(atPath: "\(store)/\(name)")
+            }
+            try host.monitor("--generate-keyring", host.harness.keyring, "--release", release)
+        }
+
+        private static func run(_ arguments: [String]) throws -> ProgramResult {
+            try Program.run(Program.built("monstore-tool"), arguments)
+        }
+
+        func tool(_ words: String...) throws -> ProgramResult { try Self.run([store] + words) }
+
+        @discardableResult
+        func rebuild(_ words: String..., hasKeyring: Bool = true) throws -> ProgramResult {
+            let keyring = hasKeyring ? ["--keyring", host.harness.keyring] : []
+            return try Self.run([store, "rebuild", "-c", host.harness.configuration] + keyring + words)
+        }
+
+        /// Gives the first monmap what Ceph's tool writes: no release, and the ciphers of the tool's version.
+        func imitateCephsTool(ciphers: CipherSettings) throws {
+            let file = host.harness.directory.url.appending(path: "map")
+            try host.monitor("--extract-monmap", file.path)
+            var map = try MonMap.decode(from: .init(bytes: Data(contentsOf: file)))
+            map.minMonRelease = .unknown
+            map.ciphers = ciphers
+            try Data(map.encoded().readableBytesView).write(to: file)
+            try #require(try tool("set", "mkfs", "monmap", "in", file.path).status == 0)
+        }
+    }
+
+    @Test(arguments: [false, true])
+    func `a cluster of 20.2 keeps its release and only aes256k, after either tool`(isCephsTool: Bool) throws {
+        let cluster = try Cluster(of: "small-tentacle", keysOf: "tentacle")
+        #expect(try !cluster.rebuild().errorText.contains("warning"))
+        if isCephsTool { try cluster.imitateCephsTool(ciphers: .strict) }
+        let check = try cluster.tool("check")
+        #expect(check.status == 1, "\(check.text)")
+        #expect(check.text.contains(/starts at release tentacle.* allows aes256k keys/))
+        try cluster.host.whileRunning {
+            let map = try cluster.host.monctl("mon", "dump").text
+            #expect(map.contains("min_mon_release 20"))
+            #expect(map.contains("auth_allowed_ciphers aes256k\n"))
+            #expect(try cluster.host.monctl("auth", "get-or-create-key", "client.new").text.hasPrefix("Ag"))
+        }
+        #expect(try cluster.tool("check").status <= 1)
+    }
+
+    @Test(arguments: [(nil, "reef"), ("20.2.4", "tentacle")] as [(String?, String)])
+    func `a cluster of 18.2 follows its OSDs or the installed Ceph, and keeps its keys`(
+        installed: String?, release: String
+    )
+        throws
+    {
+        let cluster = try Cluster(of: "small-reef", keysOf: "reef")
+        try cluster.rebuild()
+        try cluster.imitateCephsTool(ciphers: CipherSettings())
+        if let installed { try cluster.host.installCeph(installed) }
+        #expect(try cluster.host.dumpMonMap().contains("(\(release))"))
+    }
+
+    @Test func `an upgraded cluster's weak keys still work after Ceph's tool has written strict ciphers`()
+        throws
+    {
+        let cluster = try Cluster(of: "small-tentacle", keysOf: "reef")
+        try cluster.rebuild()
+        try cluster.imitateCephsTool(ciphers: .strict)
+        #expect(try cluster.tool("check").text.contains("ceph-mon would allow only aes256k"))
+        #expect(try cluster.host.dumpMonMap().contains("auth_allowed_ciphers aes, aes256k\n"))
+    }
+
+    @Test func `the names follow the order of the addresses, not that of mon_host`() throws {
+        let cluster = try Cluster(of: "small-tentacle", keysOf: "tentacle")
+        let map = try cluster.rebuild("-m", "10.9.0.13,10.9.0.1,10.9.0.12", "--mon-ids", "x", "y", "z")
+            .errorText
+        for (address, name) in [("10.9.0.1", "x"), ("10.9.0.12", "y"), ("10.9.0.13", "z")] {
+            #expect(map.contains("v1:\(address):6789/0] mon.\(name)\n"))
+        }
+    }
+
+    @Test func `rebuild refuses another cluster's fsid, and warns until the administrator can log in`() throws
+    {
+        let cluster = try Cluster(of: "small-tentacle", keysOf: "tentacle")
+        let refused = try cluster.rebuild("--fsid=11111111-2222-3333-4444-555555555555")
+        #expect(refused.status != 0)
+        #expect(refused.errorText.contains("correct the fsid"))
+        #expect(try cluster.rebuild(hasKeyring: false).errorText.contains("has no key of client.admin"))
+
+        let path = cluster.host.harness.keyring
+        let keyring = try String(contentsOfFile: path, encoding: .utf8)
+        try keyring.replacing(/\tcaps .*\n/, with: "").write(toFile: path, atomically: true, encoding: .utf8)
+        #expect(try cluster.rebuild().errorText.contains("client.admin may not administer"))
+
+        try keyring.write(toFile: path, atomically: true, encoding: .utf8)
+        #expect(try !cluster.rebuild().errorText.contains("client.admin"))
+        #expect(try cluster.host.dumpMonMap().contains("auth_allowed_ciphers aes256k\n"))
+    }
+}
