@@ -4,25 +4,27 @@ import ClusterFounding
 import Messenger
 import SystemSupport
 
-/// The cluster's `ceph.conf` and Ceph's general options, as `ceph-monstore-tool` reads them.
+/// The cluster's `ceph.conf` and Ceph's general options, as `ceph-monstore-tool` reads them: with the section `[mon]`.
 struct ClusterConfiguration {
     /// The file; nil if there is none.
     private let path: String?
     private var file = ConfigFile()
     private(set) var options = MonitorOptions(
-        identity: MonitorOptions.Identity(name: AuthEntityName(.client, "admin")), isDaemon: false)
+        identity: MonitorOptions.Identity(name: AuthEntityName(.mon, "admin")), isDaemon: false)
 
     /// - Parameters:
     ///   - given: the value of `-c`.
     ///   - hosts: the value of `-m`.
     init(path given: String?, hosts: String?) throws {
         let standard = "/etc/ceph/ceph.conf"
-        path = given ?? Invocation.cephConfiguration ?? (FileSystem.exists(standard) ? standard : nil)
+        let environment = Self.environmentOptions
+        let named = given ?? environment.last { $0.name == "conf" }?.value
+        path = named ?? Invocation.cephConfiguration ?? (FileSystem.exists(standard) ? standard : nil)
         if let path {
             file = try ConfigFile(saved: FileSystem.contents(of: path))
             for warning in file.ignoredLines + options.read(file) { Terminal.note("\(path): \(warning)") }
         }
-        for (name, value) in Self.environmentOptions { try options.set(name, to: value, at: .env) }
+        for (name, value) in environment where name != "conf" { try options.set(name, to: value, at: .env) }
         for (name, value) in StoreSettings.shared.general { try options.set(name, to: value, at: .cmdline) }
         if let hosts { try options.set("mon_host", to: hosts, at: .cmdline) }
     }
@@ -32,11 +34,12 @@ struct ClusterConfiguration {
         var rest = (Invocation.variable("CEPH_ARGS") ?? "").split(separator: " ").map(String.init)[...]
         var found: [(name: String, value: String)] = []
         while let word = rest.popFirst() {
-            let parsed = OptionWord(word == "-m" ? "--mon-host" : word)
-            guard parsed.isLong, let option = ConfigOptionTable.option(named: parsed.name) else { continue }
+            let parsed = OptionWord(["-m": "--mon-host", "-c": "--conf"][word] ?? word)
+            let option = ConfigOptionTable.option(named: parsed.name)
+            guard parsed.isLong, option != nil || parsed.name == "conf" else { continue }
             let value =
-                option.type == .bool ? parsed.takeSwitchValue(from: &rest) : parsed.takeValue(from: &rest)
-            if let value { found.append((option.name, value)) }
+                option?.type == .bool ? parsed.takeSwitchValue(from: &rest) : parsed.takeValue(from: &rest)
+            if let value { found.append((parsed.name, value)) }
         }
         return found
     }

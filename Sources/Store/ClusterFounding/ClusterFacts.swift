@@ -14,6 +14,8 @@ package struct ClusterFacts {
     package var keys: KeyRing
     /// `require_osd_release` of the newest osdmap; nil for a new cluster.
     package var osdRelease: CephRelease?
+    /// The fsid of that osdmap.
+    private(set) var fsid: CephUUID?
 
     package init(
         requested: CephRelease? = nil, installed: [Int]? = nil, keys: KeyRing = KeyRing(),
@@ -27,9 +29,9 @@ package struct ClusterFacts {
 
     /// Reads the facts that a store holds before its first start.
     package init(in store: some KeyValueReader) throws {
-        self.init(
-            keys: try store.keysBeforeFirstStart(),
-            osdRelease: try store.newestFullOSDMap()?.requireOSDRelease)
+        let osdMap = try store.newestFullOSDMap()
+        self.init(keys: try store.keysBeforeFirstStart(), osdRelease: osdMap?.requireOSDRelease)
+        fsid = osdMap?.fsid
     }
 
     /// Whether any key has a cipher that only 19.2.6, 20.2.4 and later can read.

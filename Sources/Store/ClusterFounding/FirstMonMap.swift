@@ -90,5 +90,5 @@ extension MonMap {
 /// The numbers of a version of Ceph.
 extension [Int] {
     fileprivate var release: CephRelease { CephRelease(rawValue: UInt8(clamping: first ?? 0)) }
-    fileprivate var hasAES256K: Bool { MonFeatures.backported(to: self).contains(.cephxAES256K) }
+    var hasAES256K: Bool { MonFeatures.backported(to: self).contains(.cephxAES256K) }
 }

@@ -18,12 +18,24 @@ extension MonMap {
             || (persistentFeatures.isEmpty && store.value(of: .lastCommitted(StorePrefix.monMap)) == nil)
         guard isFirst else { return release == nil ? try withRelease(ofOSDMapIn: store) : self }
         var facts = try ClusterFacts(in: store)
+        if let own = facts.fsid, own != fsid {
+            throw ConfigurationError(
+                description:
+                    "the first monmap has fsid \(fsid), but the osdmaps are those of cluster \(own); set that fsid "
+                    + "in ceph.conf, and rebuild the store again")
+        }
         if facts.osdRelease == nil {
             guard release == nil else { return self }
             for (name, auth) in keyring.keys { facts.keys.keys[name] = auth }
         }
         facts.installed = installed()
-        return FirstMonMap(self, facts: facts).map
+        var map = FirstMonMap(self, facts: facts).map
+        // Nobody consents to a start, so it enforces the ciphers of a rebuilt store, as the ceph-mon of that tool would.
+        if facts.osdRelease != nil, hasCiphers, facts.installed?.hasAES256K != false {
+            map.ciphers = ciphers
+            map.minMonRelease = max(map.minMonRelease, .squid)
+        }
+        return map
     }
 
     /// A committed map has no release if it is older than 11.2, or if an old `monmaptool` has made it for `--inject-monmap`.

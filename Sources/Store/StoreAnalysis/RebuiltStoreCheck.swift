@@ -16,22 +16,37 @@ extension KeyValueReader {
 }
 
 extension StoreChecker {
+    private static let rebuildAgain = "run `monstore-tool PATH rebuild` again, with the same arguments"
+
     /// Says what the first start makes of a rebuilt store, which cannot be undone.
     mutating func checkRebuiltStore() throws {
         // The other checks report the values that cannot be read.
-        guard let stored = try reader.monMapOfRebuild(), let map = try? stored.resolved(in: reader) else {
-            return
-        }
-        func names(_ map: MonMap) -> String {
-            map.ciphers.allowed.map(\.description).joined(separator: " and ")
-        }
-        let difference =
-            stored.hasCiphers && names(stored) != names(map)
-            ? "; ceph-mon would allow only \(names(stored))" : ""
+        guard let map = try? reader.monMapOfRebuild()?.resolved(in: reader),
+            let keys = try? ClusterFacts(in: reader).keys.keys
+        else { return }
+        let ciphers =
+            map.hasCiphers ? map.ciphers.allowed.map(\.description).joined(separator: " and ") : "aes"
         list.add(
             .warning, StoreKey.initialMonMap,
             "the store was rebuilt, and has had no quorum yet; it starts at release \(map.encodingLevel), or at that of a "
-                + "newer installed Ceph, and allows \(map.hasCiphers ? names(map) : "aes") keys\(difference)",
-            fix: .advice("start the monitors \(map.nameList), each on a copy of this store"))
+                + "newer installed Ceph, and allows \(ciphers) keys",
+            fix: .advice("start each monitor (\(map.nameList)) on a copy of this store"))
+
+        let refused = keys.filter { !map.ciphers.allowed.contains($0.value.key.kind) }
+        if let (name, auth) = refused.first {
+            list.add(
+                .warning, StorePrefix.auth,
+                "the monmap locks out \(refused.count) of \(keys.count) keys, such as the \(auth.key.kind) key of \(name)",
+                fix: .advice("to admit them, \(Self.rebuildAgain)"))
+        }
+        let portless = map.monitors.first {
+            $0.value.publicAddresses.addresses.contains { $0.socket.port == 0 }
+        }
+        if let portless {
+            list.add(
+                .error, StoreKey.initialMonMap,
+                "mon.\(portless.key) has an address without a port, which nobody can reach",
+                fix: .advice(Self.rebuildAgain))
+        }
     }
 }

@@ -19,6 +19,15 @@ extension StoreRebuild {
             + "edited with 'monmaptool --auth-allowed-ciphers aes,aes256k FILE'"
     }
 
+    /// Says that `mon_initial_members` would keep the monitors from forming their first quorum; nil if it would not.
+    package var initialMembersWarning: String? {
+        let members = options.string(.mon_initial_members).split { " ,;=\t".contains($0) }.map(String.init)
+        guard let missing = members.first(where: { !monMap.contains($0) }) else { return nil }
+        return
+            "mon_initial_members names \(missing), but the monitors are \(monMap.nameList), so they may form no quorum; "
+            + "run rebuild again, and pass their names with --mon-ids"
+    }
+
     /// Names the keys for which a cluster that knows a secure cipher allows the weak one; nil if there are none.
     package var weakKeysWarning: String? {
         let weak = keys.keys.filter { !$0.value.key.kind.isSecure }.map(\.key)

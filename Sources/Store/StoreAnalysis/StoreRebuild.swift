@@ -20,7 +20,7 @@ package struct StoreRebuild: Sendable {
     package let keys: KeyRing
     private let keyring: KeyRing?
     private let osdMap: OSDMap
-    private let options: MonitorOptions
+    let options: MonitorOptions
 
     /// Decides what the rebuilt store will hold, and changes nothing.
     /// - Parameters:

@@ -40,12 +40,13 @@ import Testing
         }
 
         /// Gives the first monmap what Ceph's tool writes: no release, and the ciphers of the tool's version.
-        func imitateCephsTool(ciphers: CipherSettings) throws {
+        func imitateCephsTool(ciphers: CipherSettings, fsid: CephUUID? = nil) throws {
             let file = host.harness.directory.url.appending(path: "map")
             try host.monitor("--extract-monmap", file.path)
             var map = try MonMap.decode(from: .init(bytes: Data(contentsOf: file)))
             map.minMonRelease = .unknown
             map.ciphers = ciphers
+            map.fsid = fsid ?? map.fsid
             try Data(map.encoded().readableBytesView).write(to: file)
             try #require(try tool("set", "mkfs", "monmap", "in", file.path).status == 0)
         }
@@ -81,14 +82,25 @@ import Testing
         #expect(try cluster.host.dumpMonMap().contains("(\(release))"))
     }
 
-    @Test func `an upgraded cluster's weak keys still work after Ceph's tool has written strict ciphers`()
+    @Test func `a start never admits the weak keys that Ceph's tool has shut out, and check names them`()
         throws
     {
         let cluster = try Cluster(of: "small-tentacle", keysOf: "reef")
         try cluster.rebuild()
         try cluster.imitateCephsTool(ciphers: .strict)
-        #expect(try cluster.tool("check").text.contains("ceph-mon would allow only aes256k"))
+        #expect(try cluster.tool("check").text.contains("locks out 2 of 2 keys"))
+        #expect(try cluster.tool("ask", "mon", "dump").text.contains("auth_allowed_ciphers aes256k\n"))
+        try cluster.rebuild()
         #expect(try cluster.host.dumpMonMap().contains("auth_allowed_ciphers aes, aes256k\n"))
+    }
+
+    @Test func `no monitor starts on a store that was rebuilt without the cluster's fsid`() throws {
+        let cluster = try Cluster(of: "small-tentacle", keysOf: "tentacle")
+        try cluster.rebuild()
+        try cluster.imitateCephsTool(ciphers: .strict, fsid: .zero)
+        let check = try cluster.tool("check")
+        #expect(check.status == 65)
+        #expect(check.text.contains(/a monitor fails to start.*rebuild the store again/))
     }
 
     @Test func `the names follow the order of the addresses, not that of mon_host`() throws {

@@ -101,7 +101,7 @@ import Testing
         try installCeph(19)
         let installed = try configuration(as: program)
         #expect(try StoreTasks.engineOfNewStore(installed) == .rocksdb)
-        #expect(try StoreTasks.newCluster(installed, keyring: nil).release == .squid)
+        #expect(NewCluster(requested: nil, installed: installed.installed).release == .squid)
         #expect(
             try StoreTasks.engineOfNewStore(configuration(["--mon-keyvaluedb=leveldb"], as: program))
                 == .leveldb)

@@ -47,6 +47,7 @@ struct Rebuild: ParsableCommand, StoreWritingCommand {
             Terminal.note(rebuild.monMap.text(at: rebuild.monMap.encodingLevel))
             try rebuild.apply(to: database) { try log.apply($0, to: database) }
         }
+        if let warning = rebuild.initialMembersWarning { Terminal.note("warning: \(warning)") }
         guard configuration.usesCephX else { return }
         if let warning = rebuild.weakKeysWarning { Terminal.note("warning: \(warning)") }
         if let lockout = rebuild.lockout { Terminal.note("warning: \(lockout). Then run rebuild again") }
