@@ -39,7 +39,7 @@ struct DisasterTests {
         let theirs = try directory.copy(of: store, as: "theirs")
         let keyring = try makeKeyring()
         let conf = "\(directory.path)/ceph.conf"
-        let fsid = "11111111-2222-3333-4444-555555555555"
+        let fsid = "062ada58-4365-4029-9b20-10746b4db03b"
         let address = "127.0.0.1:\(try CephMonitor.freePort())"
         try "[global]\nfsid = \(fsid)\nmon_host = \(address)\n"
             .write(toFile: conf, atomically: true, encoding: .utf8)

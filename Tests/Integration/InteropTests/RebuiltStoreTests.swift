@@ -88,8 +88,9 @@ import Testing
         let cluster = try Cluster(of: "small-tentacle", keysOf: "reef")
         try cluster.rebuild()
         try cluster.imitateCephsTool(ciphers: .strict)
-        #expect(try cluster.tool("check").text.contains("locks out 2 of 2 keys"))
-        #expect(try cluster.tool("ask", "mon", "dump").text.contains("auth_allowed_ciphers aes256k\n"))
+        let report = try cluster.tool("check").text
+        #expect(report.contains("allows aes256k keys"))
+        #expect(report.contains("locks out 2 of 2 keys"))
         try cluster.rebuild()
         #expect(try cluster.host.dumpMonMap().contains("auth_allowed_ciphers aes, aes256k\n"))
     }
