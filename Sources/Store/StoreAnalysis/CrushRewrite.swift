@@ -35,7 +35,8 @@ package struct CrushRewrite {
         self.store = store
         self.goodEpoch = goodEpoch > 0 ? back : last - back
         lastEpoch = last
-        self.crush = try crush ?? Self.fullMap(self.goodEpoch, in: store).crush
+        // A good epoch in the future is no error: nothing needs to be rewritten.
+        self.crush = try crush ?? Self.fullMap(min(self.goodEpoch, last), in: store).crush
     }
 
     /// Whether there are any epochs after the good one.
