@@ -18,6 +18,7 @@ struct CephArguments {
 
     /// ceph-monstore-tool's names for commands that ceph-kvstore-tool also has.
     private static let otherNames = ["get-key": "get", "remove-key": "rm"]
+    private static let operandCounts = ["set": 4, "rm": 2]
     private static let engines = ["leveldb", "rocksdb", "bluestore-kv"]
 
     init(_ arguments: [String]) throws {
@@ -40,6 +41,7 @@ struct CephArguments {
         if let path { words.insert(path, at: 0) }
         if let index = words.prefix(2).firstIndex(where: { Self.otherNames[$0] != nil }) {
             words[index] = Self.otherNames[words[index]] ?? words[index]
+            store.keysAreEscaped = false
         }
         let commands = Set(MonstoreTool.commandNames + ["help"])
         // The engine argument is dropped, because the store's files identify the engine.
@@ -53,9 +55,23 @@ struct CephArguments {
         } else if let first = words.first, !first.hasPrefix("-"), !commands.contains(first) {
             throw UnknownCommand.error(for: words)
         }
+        let operands = Self.takeOperands(from: &words)
         output = try OutputOption(takingFrom: &words)
-        normalized = words
+        normalized = words + operands
         store.path = words.count > 1 ? words[1] : nil
+    }
+
+    /// Removes the operands of `set` or `rm` if one begins with a dash, and returns them after a `--`.
+    /// ceph-kvstore-tool takes `-1` or `-name` as an operand, and these commands have no short options.
+    private static func takeOperands(from words: inout [String]) -> [String] {
+        guard let count = words.first.flatMap({ operandCounts[$0] }), words.count >= count + 2 else {
+            return []
+        }
+        let operands = Array(words[2..<count + 2])
+        let hasOption = words[1].hasPrefix("-") || operands.contains { $0.hasPrefix("--") || $0 == "-h" }
+        guard !hasOption, operands.contains(where: { $0.hasPrefix("-") }) else { return [] }
+        words.removeSubrange(2..<count + 2)
+        return ["--"] + operands
     }
 
     /// `--mon-store-path`
@@ -122,6 +138,9 @@ struct StoreSettings {
 
     /// The path of the store, as the user gave it.
     var path: String?
+    /// Whether prefixes and keys on the command line are URL-escaped, as for ceph-kvstore-tool.
+    /// ceph-monstore-tool's `get-key` and `remove-key` take them literally.
+    var keysAreEscaped = true
     /// `--at`: the point in time to read from an archive.
     var archiveTime: String?
     /// `--archive-key`: the key file for an encrypted archive.

@@ -171,6 +171,7 @@ enum URLEscape {
     }
 
     static func unescape(_ text: String) throws -> String {
+        guard StoreSettings.shared.keysAreEscaped else { return text }
         var bytes: [UInt8] = []
         var rest = Substring(text)
         while let character = rest.first {
