@@ -46,6 +46,14 @@ def isolate(name: str, is_online: bool = False, keeps_logs: bool = False) -> Pat
     return scratch
 
 
+def isolate_network(*addresses: str) -> None:
+    """Gives this process a network of its own, whose loopback device also has these addresses."""
+    _unshare(CLONE_NEWNET)
+    run("ip", "link", "set", "lo", "up")
+    for address in addresses:
+        run("ip", "address", "add", address, "dev", "lo")
+
+
 def exit_with_parent(number: signal.Signals) -> None:
     LIBC.prctl(PR_SET_PDEATHSIG, int(number))
 
