@@ -325,8 +325,8 @@ let package = Package(
         .target(
             name: "DamagedStores",
             dependencies: [
-                "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "MonitorStore", "StoreAnalysis",
-                "TestSupport", nio,
+                "CRocksDB", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "MonitorStore",
+                "StoreAnalysis", "TestSupport", nio,
             ], path: "Tests/Support/DamagedStores"),
         .testTarget(
             name: "ByteTextTests", dependencies: ["ByteText", "SeededRandom", "TestSupport"],

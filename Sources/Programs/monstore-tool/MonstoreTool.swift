@@ -68,6 +68,10 @@ struct MonstoreTool: ParsableCommand {
         umask(0o077)
         do {
             let arguments = try CephArguments(Array(Invocation.arguments.dropFirst()))
+            for name in arguments.store.options.rocksdb.settingsWithoutEffect {
+                Terminal.note(
+                    "ignoring \(name) in --mon_rocksdb_options, so that ceph-mon can read the store")
+            }
             StoreSettings.shared = arguments.store
             try ArchiveOptions.validate()
             if let help = Overview.text(for: arguments.normalized) { return Terminal.print(help) }

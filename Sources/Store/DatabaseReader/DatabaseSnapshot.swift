@@ -51,6 +51,9 @@ public final class DatabaseSnapshot: Sendable {
     /// The sequence number of the last change in the logs; nil if they are empty.
     package var lastLoggedSequence: UInt64? { memTable.lastSequence > 0 ? memTable.lastSequence : nil }
 
+    /// Whether a log was written with `wal_compression`.
+    package let hasCompressedLog: Bool
+
     let tables: [[TableFile]]
     /// The name of a log with a record that a reader may skip.
     let logWithIgnorableRecord: String?
@@ -80,6 +83,7 @@ public final class DatabaseSnapshot: Sendable {
         zeroFilledTails = logContents.zeroFilledTails
         hole = logContents.hole
         logWithIgnorableRecord = logContents.logWithIgnorableRecord
+        hasCompressedLog = logContents.hasCompressedLog
         tables = store.tables
         levels = store.tables.map { $0.map(DatabaseTableInfo.init) }
         lastSequence = max(store.version.lastSequence, memTable.lastSequence)

@@ -14,6 +14,7 @@ struct LogContents {
         let cutOff: Int?
         let isZeroFilled: Bool
         let hasIgnorableRecord: Bool
+        let isCompressed: Bool
         let hole: LogHole?
     }
 
@@ -27,6 +28,7 @@ struct LogContents {
     private(set) var hole: LogHole?
     /// The name of a log with a record that a reader may skip.
     private(set) var logWithIgnorableRecord: String?
+    private(set) var hasCompressedLog = false
 
     /// Reads the logs, newest first. A log is final once a newer one exists, so this order cannot miss a
     /// change that precedes one found in the newest log.
@@ -50,6 +52,7 @@ struct LogContents {
             if part.isZeroFilled { zeroFilledTails[log.name] = part.cutOff }
             if following == nil { hole = hole ?? part.hole }
             if part.hasIgnorableRecord { logWithIgnorableRecord = log.name }
+            if part.isCompressed { hasCompressedLog = true }
             if part.firstSequence != nil { following = part }
             files.insert(DatabaseFileInfo(name: log.name, size: UInt64(size)), at: 0)
         }
@@ -80,7 +83,7 @@ struct LogContents {
             name: log.file.displayName, size: size, firstSequence: replay.firstSequence,
             lastSequence: replay.lastSequence, cutOff: hole?.intactSize ?? file.cutOff,
             isZeroFilled: hole != nil || file.isZeroFilled, hasIgnorableRecord: file.hasIgnorableRecord,
-            hole: hole)
+            isCompressed: file.isCompressed, hole: hole)
     }
 
     /// A record that a crash cut off was not acknowledged, and the next log continues with its sequence number.

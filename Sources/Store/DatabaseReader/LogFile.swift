@@ -44,6 +44,7 @@ final class LogFile {
     private(set) var isRecycled = false
     /// Whether the log has a record that a reader may skip.
     private(set) var hasIgnorableRecord = false
+    var isCompressed: Bool { unpacker != nil }
 
     /// Prepares to read from `start`, which is 0 or the offset of a record, up to `limit`.
     init(_ file: ReadOnlyFile, number: UInt64? = nil, from start: Int = 0, limit: Int) {

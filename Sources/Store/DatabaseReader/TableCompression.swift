@@ -5,6 +5,9 @@ package struct TableCompression: Hashable, Sendable {
     /// Nil if the table does not record a level.
     package internal(set) var level: Int?
 
+    /// Whether the RocksDB that Ceph builds has the algorithm.
+    package var isReadByCeph: Bool { name != "BZip2" && !name.hasPrefix("ZSTD") }
+
     /// - Parameter options: a list like "window_bits=-14; level=3; strategy=0; ".
     mutating func read(options: String) {
         level = options.split(separator: "; ").first { $0.hasPrefix("level=") }
@@ -13,6 +16,11 @@ package struct TableCompression: Hashable, Sendable {
 }
 
 extension DatabaseSnapshot {
+    /// The compression of a table that `ceph-mon` cannot read; nil if there is no such table.
+    package var compressionThatCephLacks: String? {
+        bytesByCompression.keys.filter { !$0.isReadByCeph }.map(\.name).min()
+    }
+
     /// The size of the tables with each compression. Tables that cannot be read are left out.
     package var bytesByCompression: [TableCompression: UInt64] {
         var sizes: [TableCompression: UInt64] = [:]

@@ -12,7 +12,10 @@ struct RocksDBOpening {
         // An operator who chooses a recovery mode has decided what happens to a corrupt log.
         let isLogLeftToLibrary = options.settings.contains("wal_recovery_mode")
         let check = isLogLeftToLibrary ? try? LogReplayCheck.run(on: path) : try LogReplayCheck.run(on: path)
-        guard let check else { return options }
+        guard let check else {
+            try RocksDBStatisticsFamily.drop(from: path, options: options)
+            return options
+        }
         if let rewrite = try RocksDBRewrite(of: check.snapshot, at: path) {
             // Invalid options must not cost a rewrite.
             try options.validate()

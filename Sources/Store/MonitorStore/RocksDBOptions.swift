@@ -1,7 +1,8 @@
 /// The options that Ceph exposes for a monitor's RocksDB (`rocksdb_*` and `mon_rocksdb_options`), with Ceph's
 /// defaults.
 public struct RocksDBOptions: Sendable {
-    /// RocksDB's own options by its own names (`mon_rocksdb_options`).
+    /// RocksDB's own options by its own names (`mon_rocksdb_options`). An option is ignored unless every `ceph-mon` can
+    /// read the files that result.
     public var settings =
         "write_buffer_size=33554432,compression=kNoCompression,level_compaction_dynamic_level_bytes=true"
     /// Bytes of uncompressed blocks that are kept for reading.
@@ -108,37 +109,23 @@ public struct RocksDBOptions: Sendable {
             "stats_dump_period_sec=0",
             // Without space to compact, level 0 only grows. RocksDB would stop all writes at 36 tables, for ever.
             "level0_slowdown_writes_trigger=1000000", "level0_stop_writes_trigger=1000000",
-            entries.filter(Self.isForRocksDB).joined(separator: ";"),
+            entries.filter(\.isPortable).map(\.text).joined(separator: ";"),
         ].joined(separator: ";")
     }
 
-    /// The settings that Ceph interprets itself, and RocksDB's parser rejects. `disableWAL` is never applied, because
-    /// it would lose acknowledged commits.
-    private static let cephSettings = [
-        "compaction_threads", "flusher_threads", "compact_on_mount", "disableWAL",
-    ]
-
-    /// Ceph replaces the table options in `mon_rocksdb_options` with its own `rocksdb_*` options. Applying them would also
-    /// bring back the library's default format.
-    private static let tableSettings = "block_based_table_factory"
-
-    /// The entries of ``settings`` that are never applied.
-    package var settingsWithoutEffect: [String] {
-        let tables = entries.map(Self.name).filter { $0.hasPrefix(Self.tableSettings) }
-        return (isOn("disableWAL") ? ["disableWAL"] : []) + tables
+    /// The ignored entries, as a text for RocksDB's parser. Ceph discards the options of tables, whatever they are.
+    var ignoredText: String {
+        let checked = ignoredEntries.filter { !$0.name.hasPrefix("block_based_table_factory") }
+        return checked.map(\.text).joined(separator: ";")
     }
 
-    private static func isForRocksDB(_ entry: String) -> Bool {
-        let name = name(of: entry)
-        return !cephSettings.contains(name) && !name.hasPrefix(tableSettings)
+    /// The names of the entries of ``settings`` that are never applied. `disableWAL` would lose acknowledged commits.
+    package var settingsWithoutEffect: [String] {
+        (isOn("disableWAL") ? ["disableWAL"] : []) + ignoredEntries.map(\.name)
     }
 
     /// The value of an entry in ``settings``.
-    func setting(_ name: String) -> String? {
-        guard let entry = entries.last(where: { Self.name(of: $0) == name }) else { return nil }
-        let afterEqualsSign = entry.drop { $0 != "=" }.dropFirst()
-        return String(afterEqualsSign.filter { !$0.isCephSpace })
-    }
+    func setting(_ name: String) -> String? { entries.last { $0.name == name }?.value }
 
     /// Whether ``settings`` turns a flag on.
     package func isOn(_ name: String) -> Bool { setting(name).flatMap { Bool(cephOption: $0) } ?? false }
@@ -147,17 +134,8 @@ public struct RocksDBOptions: Sendable {
     /// - Throws: ``StoreError`` if RocksDB rejects them.
     package func validate() throws { _ = try RocksDBResources(self) }
 
-    private static func name(of entry: String) -> String {
-        String(entry.prefix { $0 != "=" }.filter { !$0.isCephSpace })
-    }
-
-    /// The entries of ``settings``. Ceph separates them by commas, semicolons and newlines, except within braces.
-    private var entries: [String] {
-        var depth = 0
-        let parts = settings.split { character in
-            if character == "{" { depth += 1 } else if character == "}" { depth -= 1 }
-            return depth == 0 && ",;\n".contains(character)
-        }
-        return parts.filter { !$0.allSatisfy(\.isCephSpace) }.map(String.init)
+    private var entries: [RocksDBSetting] { RocksDBSetting.all(in: settings) }
+    private var ignoredEntries: [RocksDBSetting] {
+        entries.filter { !$0.isPortable && !$0.isInterpretedByCeph }
     }
 }

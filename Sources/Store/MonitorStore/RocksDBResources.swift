@@ -13,6 +13,8 @@ final class RocksDBResources {
         defer { rocksdb_options_destroy(base) }
         options = rocksdb_options_create()
         do {
+            // A mistyped entry is an error, as in ceph-mon. The second call replaces the result of the first.
+            try RocksDB.call { rocksdb_get_options_from_string(base, settings.ignoredText, options, $0) }
             try RocksDB.call { rocksdb_get_options_from_string(base, settings.text, options, $0) }
         } catch {
             throw StoreError(.unsupported, "RocksDB rejects these options: \(error)")

@@ -3,17 +3,18 @@ import DatabaseReader
 /// The options with which tools write a store, so that it is no larger than Ceph's tools would leave it.
 extension StoreOptions {
     /// The algorithms that pack a monitor's data more tightly than Snappy, by their names in tables and in options.
+    /// zlib replaces the two that `ceph-mon` cannot read.
     private static let strongerCompressions = [
         "LZ4": "kLZ4Compression", "LZ4HC": "kLZ4HCCompression", "Zlib": "kZlibCompression",
-        "BZip2": "kBZip2Compression", "ZSTD": "kZSTD",
+        "BZip2": "kZlibCompression", "ZSTD": "kZlibCompression",
     ]
 
     /// Small values compress better in larger blocks, but one bad bit makes a whole block unreadable. With Ceph's 4 KiB, the
     /// version of Snappy would decide which tool leaves the smaller store.
     private static let rocksDBBlockSize: UInt32 = 16 << 10
 
-    /// Compresses with Snappy, which Ceph's build requires. It gets LZ4 only optionally, and does not enable Zstandard, so
-    /// another algorithm is used only for a store whose tables already have it.
+    /// Compresses with Snappy, which Ceph's build requires. It gets LZ4 only optionally, so a stronger algorithm is used only
+    /// for a store whose tables already have one.
     /// - Parameter database: the store that is rewritten or copied, if there is one.
     package init(rewriting database: String?) {
         self.init()
@@ -30,7 +31,9 @@ extension StoreOptions {
             let name = Self.strongerCompressions[own.name]
         else { return }
         rocksdb.settings += ",compression=\(name)"
-        if let level = own.level { rocksdb.settings += ",compression_opts={level=\(level)}" }
+        // Each algorithm has its own range of levels.
+        guard own.isReadByCeph, let level = own.level else { return }
+        rocksdb.settings += ",compression_opts={level=\(level)}"
     }
 
     /// The block size in RocksDB's newest record of its options.

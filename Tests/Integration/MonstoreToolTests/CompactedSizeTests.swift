@@ -109,7 +109,7 @@ struct CompactedSizeTests {
         #expect(size(of: rescued) < 5 << 20)
     }
 
-    @Test(arguments: [("kZSTD", "ZSTD"), ("kLZ4Compression", "LZ4"), ("kZlibCompression", "Zlib")])
+    @Test(arguments: [("kLZ4Compression", "LZ4"), ("kZlibCompression", "Zlib")])
     func `A store keeps a stronger compression and its level`(option: String, name: String) throws {
         try makeStore(.rocksdb, settings: "compression=\(option),compression_opts={level=5}")
         let before = size(of: store)
@@ -120,6 +120,14 @@ struct CompactedSizeTests {
         #expect(compressions.map(\.level) == [5])
         #expect(try Tool.run(store, "compact").status == 0)
         #expect(size(of: store) <= before)
+    }
+
+    @Test func `A compression that ceph-mon lacks is named and not applied`() throws {
+        try Tool.run(SmallStore.path, "store-copy", store, "128", "rocksdb")
+        let result = try Tool.run(store, "compact", "--mon_rocksdb_options=compression=kZSTD")
+        #expect(result.errorText.contains("ignoring compression"), "\(result.errorText)")
+        #expect(
+            try DatabaseSnapshot(path: "\(store)/store.db").bytesByCompression.keys.map(\.name) == ["Snappy"])
     }
 
     @Test(arguments: StoreEngine.allCases)

@@ -110,10 +110,6 @@ import Testing
         #expect(error?.description.contains("write_bufer_size") == true)
     }
 
-    @Test func `Options without a table format are rejected`() {
-        #expect(throws: StoreError.self) { try open { $0.settings = "table_factory=nullptr" } }
-    }
-
     @Test func `A store that is absent, locked or corrupt is rejected with the reason`() throws {
         let absent = #expect(throws: StoreError.self) { try RocksDBStore(path: "\(directory.path)/absent") }
         #expect(absent?.kind == .notAStore)

@@ -1,6 +1,7 @@
 import CephAuth
 import CephCluster
 import CephEncoding
+import DatabaseReader
 import Monitor
 import MonitorServices
 import MonitorStore
@@ -47,8 +48,20 @@ enum WayBack: Equatable {
             to: installed, monmap: monitor.monmap, engine: engine, directory: configuration.dataDirectory)
         guard case .open = self, let version = installed?.version,
             let obstacle = configuration.fileObstacle ?? Self.keyObstacle(monitor, configuration, version)
+                ?? Self.compressionObstacle(in: configuration.dataDirectory)
         else { return }
         self = .closed("ceph-mon \(version.short) \(obstacle)")
+    }
+
+    /// Version 0.11.0 applied compressions that ceph-mon lacks, and their files stay until they are rewritten.
+    private static func compressionObstacle(in directory: String) -> String? {
+        guard let snapshot = try? DatabaseSnapshot(path: "\(directory)/store.db") else { return nil }
+        let remedy = "stop the monitor and run 'monstore-tool \(Escape.shellWord(directory)) compact'"
+        if let compression = snapshot.compressionThatCephLacks {
+            return "cannot read the tables that are compressed with \(compression); \(remedy)"
+        }
+        guard snapshot.hasCompressedLog else { return nil }
+        return "would drop the commits in the compressed log; start this version once, or \(remedy)"
     }
 
     private static func keyObstacle(

@@ -67,7 +67,9 @@ final class StoreCompaction {
     private var needsRewrite: Bool {
         guard directory.engine == .rocksdb else { return false }
         // The copy reports a store that cannot be read.
-        return (try? RocksDBRewrite(of: SnapshotStore(path: database), at: database)) != nil
+        guard let store = try? SnapshotStore(path: database) else { return false }
+        if store.snapshot.hasCompressedLog || store.snapshot.compressionThatCephLacks != nil { return true }
+        return (try? RocksDBRewrite(of: store, at: database)) != nil
     }
 
     /// - Returns: false if the store was not away.
