@@ -32,8 +32,7 @@ package struct Planner {
     private init(_ source: PlanSource) throws {
         self.source = source
         do {
-            sandbox = try MonitorSandbox(
-                store: source.store, now: source.now, options: source.options, clients: source.clients ?? [])
+            sandbox = try MonitorSandbox(on: source.store, for: source)
         } catch MonitorSandbox.Failure.invalidOption(let name, let value) {
             throw PlanError(
                 usage:
@@ -80,7 +79,9 @@ package struct Planner {
     }
 
     private mutating func assessLastStep(withPlacement: Bool) throws {
-        guard let step = steps.last, [.accepted, .simulated].contains(step.verdict) else { return }
+        guard let step = steps.last, [.accepted, .simulated, .notJudged].contains(step.verdict) else {
+            return
+        }
         try assessment.assess(
             sandbox, after: step.line.map { "line \($0)" } ?? "step \(steps.count)",
             withPlacement: withPlacement)

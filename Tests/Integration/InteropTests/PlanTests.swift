@@ -26,7 +26,7 @@ struct PlanTests {
         #expect(removal.status == 2)
         #expect(removal.text.contains("pool even deleted with 32 objects, 4 MiB"), "\(removal.text)")
         let key = try lab.plan(["auth", "rm", "client.admin"])
-        #expect(key.status == 3)
+        #expect(key.status == 2)
         #expect(
             key.text.contains("cannot plan 'auth rm' without the cephx keys: 'auth export': access denied"))
         #expect(try lab.plan(["osd", "reweight-by-utilization"]).text.contains("the manager handles"))
@@ -61,6 +61,7 @@ struct PlanTests {
         let reads =
             ["osd getmap", "get_command_descriptions", "features", "config dump", "osd count-metadata", "df"]
             + ["config show", "pg getmap", "config-key ls", "auth export", "quorum_status", "node ls"]
+            + ["mon versions", "health"]
         let lines = try lab.auditedCommands()
         #expect(lines.contains { $0.contains("osd getmap") })
         #expect(lines.filter { line in !reads.contains { line.contains("\"prefix\":\"\($0)\"") } } == [])

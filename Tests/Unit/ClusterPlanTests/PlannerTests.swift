@@ -32,7 +32,9 @@ final class PlannerTests {
     ])
     func `a command that the monitors do not commit is unsupported`(command: String, reason: String) throws {
         let report = try cluster.plan(command)
-        #expect(report.verdicts == [.unsupported] && report.result == .refused)
+        #expect(report.verdicts == [.unsupported])
+        #expect(report.result == .notJudged)
+        #expect(report.exitStatus == 3)
         #expect(report.steps[0].message.contains(reason), "\(report.steps[0].message)")
     }
 

@@ -22,6 +22,7 @@ package final class MonitorSandbox {
     private let environment: SandboxEnvironment
     private let options: MonitorOptions
     private let clients: ByteBuffer
+    private let keyring: KeyRing
     private var monitor: Monitor
 
     /// The time for a change's follow-up proposals, which is longer than `paxos_propose_interval`.
@@ -30,16 +31,19 @@ package final class MonitorSandbox {
     /// - Parameters:
     ///   - options: values that take precedence over the configuration database, as those of `ceph.conf` do.
     ///   - clients: the peers that commands treat as connected.
+    ///   - keyring: the monitors' keyring file, which has the `mon.` key until its first rotation.
     /// - Throws: ``Failure``, or ``MonitorStartError`` if the store is corrupt or incomplete.
     package init(
         store: any KeyValueReader, now: UTime, options values: [(name: String, value: String)],
-        clients: [ClientGroup]
+        clients: [ClientGroup], keyring: KeyRing = KeyRing()
     ) throws {
+        self.keyring = keyring
         environment = SandboxEnvironment(store: store, now: now)
         let monmap = try MonMap.atStart(on: store)
         options = try Self.options(values, at: monmap.encodingLevel)
         self.clients = CephEncoder.encode(clients.reduce(into: FeatureMap()) { $0.add($1) })
         monitor = try Self.start(among: monmap.ranks, in: environment, options)
+        monitor.services.auth.keyring = keyring
     }
 
     deinit { monitor.shutDown() }
@@ -81,6 +85,7 @@ package final class MonitorSandbox {
 
     package var state: SandboxState { SandboxState(of: monitor) }
     package var osdMap: OSDMap { monitor.osdMap }
+    package var monMap: MonMap { monitor.monmap }
 
     /// The store with all changes so far.
     package var store: any KeyValueReader { environment.store }
@@ -130,6 +135,7 @@ package final class MonitorSandbox {
         else { return }
         monitor.shutDown()
         monitor = try Self.start(among: others, in: environment, options)
+        monitor.services.auth.keyring = keyring
     }
 
     /// Lets OSDs boot, unless `noup` forbids it.

@@ -11,11 +11,14 @@ package struct SandboxState: Sendable {
     package let fsMap: FSMap
     package let mgrMap: MgrMap
     package let gateways: NVMeofMap
+    /// The keys in the store, and the `mon.` key if it is known.
     package let keys: CephMap<AuthEntityName, EntityAuth>
     package let digest: PGMapDigest
     package let options: MonitorOptions
     /// The health checks that follow from the maps alone.
     package let health: HealthCheckMap
+
+    package var hasMonitorKey: Bool { keys[AuthEntityName(.mon)] != nil }
 
     init(of monitor: Monitor) {
         monMap = monitor.monmap
@@ -23,7 +26,9 @@ package struct SandboxState: Sendable {
         fsMap = monitor.fsMap
         mgrMap = monitor.mgrMap
         gateways = monitor.services.gateways.map
-        keys = monitor.services.auth.state.keys.secrets
+        var secrets = monitor.services.auth.state.keys.secrets
+        secrets[AuthEntityName(.mon)] = monitor.services.auth.auth(of: AuthEntityName(.mon))
+        keys = secrets
         digest = monitor.digest
         options = monitor.options
         var checks = monitor.services.osdMaps.healthChecks()

@@ -21,6 +21,8 @@ package struct ExportedState {
     package var configKeys: [String: String] = [:]
     /// The object store of each OSD that does not use BlueStore.
     package var objectStores: [Int32: String] = [:]
+    /// The monitors' metadata, whose versions decide which fixes of point releases apply.
+    package var monitors = MonitorMetadata()
 
     /// - Throws: `CephDecodingError` if the OSD map is corrupt.
     package init(monMap: MonMap, osdMap bytes: ByteBuffer) throws {
@@ -46,6 +48,7 @@ package struct ExportedState {
         let release = monMap.encodingLevel
         var changes = MonitorMkfs(monmap: monMap, keyring: nil).transaction
         changes.put(.joined, version: 1)
+        changes.put(MonitorMetadata.storeKey, CephEncoder.encode(monitors))
         changes.putOnly(StorePrefix.monMap, monMap.epoch, monMap.encoded(level: release))
         changes.putOnly(StorePrefix.osdMap, osdMap.epoch, osdMapBytes, isFull: true)
         // A monitor requires the incremental of its newest epoch, but never applies it.

@@ -13,6 +13,8 @@ package struct PlanSource {
     let now: UTime
     /// The monitors' options that the configuration database does not have, such as those from `ceph.conf`.
     package var options: [(name: String, value: String)] = []
+    /// The monitors' keyring file; empty if it is unknown.
+    package var keyring = KeyRing()
     /// The connected clients; nil if they are unknown.
     package var clients: [ClientGroup]?
     /// The names of the monitors in the quorum; nil if they are unknown.
@@ -34,14 +36,17 @@ package struct PlanSource {
         self.now = now ?? UTime(seconds: UTime.now.seconds)
     }
 
+    private static let optionsAdvice = "pass options as --NAME=VALUE"
+
     /// The source for a store, a backup or an archive.
     package static func offline(
         _ store: any KeyValueReader, options: [(name: String, value: String)], now: UTime? = nil
     ) -> PlanSource {
         var source = PlanSource(store: store, now: now)
         source.options = options
+        source.missing[.options] = "a store has no ceph.conf; \(optionsAdvice)"
         source.notes = [
-            "A store has neither the connected clients nor the monitors' ceph.conf; pass options as --NAME=VALUE."
+            "A store has neither the connected clients nor the monitors' ceph.conf; \(optionsAdvice)."
         ]
         return source
     }
@@ -54,48 +59,8 @@ package struct PlanSource {
         var source = PlanSource(store: try ExportedState(osdMap: bytes).makeStore())
         source.options = options
         for part in StatePart.allCases { source.missing[part] = "the input is only an osdmap" }
-        source.notes = ["An osdmap has no sizes, clients, monitors or options; pass options as --NAME=VALUE."]
+        source.missing[.options] = "the input is only an osdmap; \(optionsAdvice)"
+        source.notes = ["An osdmap has no sizes, clients, monitors or options; \(optionsAdvice)."]
         return source
-    }
-}
-
-/// A part of the monitors' state that only some commands use, and that a client may be unable to read.
-package enum StatePart: Sendable, CaseIterable {
-    case keys, configKeys, configuration, fileSystems, managers, monitors
-    /// The history of the configuration, health mutes and NVMe-oF gateways, which no command exports in full.
-    case internalState
-
-    package var name: String {
-        switch self {
-        case .keys: "the cephx keys"
-        case .configKeys: "the names of the config-keys"
-        case .configuration: "the configuration database"
-        case .fileSystems: "the FSMap"
-        case .managers: "the mgrmap"
-        case .monitors: "the monmap"
-        case .internalState: "the state that it changes"
-        }
-    }
-
-    /// Whether the command's verdict depends on this part.
-    package func isRequired(by prefix: String) -> Bool {
-        let starts: [String] =
-            switch self {
-            case .keys: ["auth ", "fs authorize"]
-            case .configKeys: ["config-key "]
-            case .configuration: ["config "]
-            case .fileSystems: ["fs ", "mds ", "osd pool rm", "osd pool delete", "osd tier "]
-            case .managers: ["mgr "]
-            case .monitors: ["mon "]
-            case .internalState: ["config reset", "health ", "nvme-gw "]
-            }
-        return starts.contains(where: prefix.hasPrefix)
-    }
-
-    /// Whether the command needs this part, or may change it.
-    package func isUsed(by prefix: String) -> Bool {
-        let changesSecrets = ["osd new", "osd purge", "osd destroy"].contains(where: prefix.hasPrefix)
-        return isRequired(by: prefix) || prefix == "mon set" && self == .keys
-            || changesSecrets && (self == .keys || self == .configKeys)
     }
 }

@@ -44,14 +44,14 @@ package struct PlanReport: Sendable {
     var notes: [String] = []
 
     package var result: Result {
-        if isRefused || steps.contains(where: { $0.verdict == .unsupported }) { return .refused }
+        if isRefused { return .refused }
         if !risks.isEmpty { return .risk }
         return notJudged.isEmpty ? .noRisk : .notJudged
     }
 
     /// The program's exit status, which is 0 only if everything was judged.
     package var exitStatus: Int32 {
-        if isRefused || gate == nil && result == .refused { return 3 }
+        if isRefused || gate == nil && steps.contains(where: { $0.verdict == .unsupported }) { return 3 }
         let isBelowGate = risks.allSatisfy { $0.severity < gate ?? .notice }
         return notJudged.isEmpty && isBelowGate ? 0 : 2
     }

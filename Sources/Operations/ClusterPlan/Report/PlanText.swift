@@ -25,7 +25,7 @@ struct PlanText {
     private var steps: [String] {
         let isLong = report.steps.count > Self.listLimit
         let shown = report.steps.filter {
-            !isLong || $0.verdict.isRefusal || $0.verdict == .unsupported || $0.verdict == .simulated
+            !isLong || $0.verdict.isRefusal || $0.verdict.isUnknown || $0.verdict == .simulated
                 || $0.changedNothing
         }
         func summary(_ verdict: PlanStep.Verdict) -> [String] {
@@ -35,7 +35,7 @@ struct PlanText {
         let lines = shown.flatMap { step in
             ["\(step.verdict.name): \(step.title)"]
                 + step.message.byteLines.map {
-                    "  " + (step.verdict.isRefusal ? $0 : cut($0))
+                    "  " + (step.verdict.isRefusal || step.verdict == .notJudged ? $0 : cut($0))
                 }
         }
         return summary(.accepted) + summary(.readOnly) + summary(.skipped) + lines + summary(.notRun)

@@ -23,10 +23,16 @@ struct AccessRisks {
     }
 
     var gaps: [String] {
-        (hasKeys || droppedCiphers.isEmpty
-            ? [] : ["whether keys use a forbidden cipher: the keys could not be read"])
+        cipherGaps
             + (clients != nil || addedFeatures == 0
                 ? [] : ["whether clients support the new osdmap: the clients are unknown"])
+    }
+
+    private var cipherGaps: [String] {
+        guard !droppedCiphers.isEmpty else { return [] }
+        guard hasKeys else { return ["whether keys use a forbidden cipher: the keys could not be read"] }
+        return after.hasMonitorKey
+            ? [] : ["whether the mon. key uses a forbidden cipher: it is only in the monitors' keyring files"]
     }
 
     private var droppedCiphers: [CryptoKey.Kind] {

@@ -11,6 +11,12 @@ struct CommandRunner {
     private let sandbox: MonitorSandbox
     private let matcher: CommandLineMatcher
     private(set) var notes: [String] = []
+    /// The title of the first step that the real monitor may apply, and the sandbox has not.
+    private var unapplied: String?
+    /// The title of a step that may raise the release, which adds commands and arguments that `matcher` lacks.
+    private var releaseChange: String?
+
+    private var missing: MissingInputs { MissingInputs(source: source, sandbox: sandbox) }
 
     init(_ source: PlanSource, _ sandbox: MonitorSandbox) {
         (self.source, self.sandbox, matcher) = (source, sandbox, source.commands ?? sandbox.matcher)
@@ -33,24 +39,32 @@ struct CommandRunner {
             return (PlanStep(command, .unsupported, "not a command of this cluster"), nil)
         }
         var known: CommandArguments?
+        var isParsed = false
         do {
             let typed = try matcher.match(command.words)
             known = Self.hasKnownSecrets(typed) ? typed : nil
+            isParsed = true
             let arguments = try typed.asRelayedByManager
             if let (verdict, message) = obstacle(to: arguments) {
                 return (PlanStep(command, verdict, message, arguments: known), nil)
             }
-            return (try execute(arguments, of: command), arguments)
+            let result = try judge(arguments, of: command)
+            if arguments.prefix == "mon feature set", result.step.verdict != .accepted {
+                releaseChange = result.step.title
+            }
+            return result
         } catch let error as CommandError
             where command.kind == .bare && error.status.hasPrefix("no valid command found")
         {
             // Programs such as `rbd` share their names with manager modules.
             return (PlanStep(command, .unsupported, "not a command of this cluster"), nil)
         } catch let error as CommandError {
+            if !isParsed, let input = missing.excusing(syntaxError: error) ?? releaseChange {
+                return (unappliedStep(command, nil, Self.message(dependingOn: input, error)), nil)
+            }
             // Only these errors do not depend on what that step does to the cluster.
             if let unplanned, !["EINVAL", "EPERM", "EACCES"].contains(error.name) {
-                let message =
-                    "may depend on \(unplanned); describe it with '# plan: …'\nwithout it: Error \(error.name): \(error.status)"
+                let message = Self.message(dependingOn: "\(unplanned); describe it with '# plan: …'", error)
                 return (PlanStep(command, .unsupported, message, arguments: known), nil)
             }
             if source.commands == nil, error.status.hasPrefix("no valid command found") {
@@ -70,6 +84,44 @@ struct CommandRunner {
         }
     }
 
+    /// Executes a command, and withholds the verdict if the real monitor's may differ.
+    /// - Throws: `CommandError` if the real monitor would refuse the command too.
+    private mutating func judge(_ arguments: CommandArguments, of command: PlannedCommand) throws -> (
+        step: PlanStep, accepted: CommandArguments?
+    ) {
+        if let input = missing.required(by: arguments.prefix) {
+            return (
+                unappliedStep(command, arguments, "cannot plan '\(arguments.prefix)' without \(input)"), nil
+            )
+        }
+        let deciding = try missing.deciding(arguments, input: command.input)
+        let input = try compiled(command.input, for: arguments.prefix)
+        do {
+            let step = try execute(arguments, input: input, of: command)
+            guard let deciding, !command.isAcknowledged else { return (step, arguments) }
+            let message = "depends on \(deciding)\nthe report assumes that the monitor accepts the command"
+            return (PlanStep(command, .notJudged, message, arguments: arguments), arguments)
+        } catch let error as CommandError {
+            let cause = try deciding ?? missing.excusing(error, of: arguments, input: input) ?? unapplied
+            guard let cause else { throw error }
+            return (unappliedStep(command, arguments, Self.message(dependingOn: cause, error)), nil)
+        }
+    }
+
+    private mutating func unappliedStep(
+        _ command: PlannedCommand, _ arguments: CommandArguments?, _ message: String
+    )
+        -> PlanStep
+    {
+        let step = PlanStep(command, .notJudged, message, arguments: arguments)
+        unapplied = unapplied ?? step.title
+        return step
+    }
+
+    private static func message(dependingOn input: String, _ error: CommandError) -> String {
+        "may depend on \(input)\nwithout it: Error \(error.name): \(error.status)"
+    }
+
     /// A step that an earlier one has prevented.
     func notRun(_ command: PlannedCommand) -> PlanStep {
         let typed = try? matcher.match(command.words)
@@ -83,7 +135,9 @@ struct CommandRunner {
         return arguments.has("target") ? ["osd", "pg", "balancer"].contains(family) : family != "injectargs"
     }
 
-    private mutating func execute(_ arguments: CommandArguments, of command: PlannedCommand) throws
+    private mutating func execute(
+        _ arguments: CommandArguments, input: ByteBuffer, of command: PlannedCommand
+    ) throws
         -> PlanStep
     {
         for part in StatePart.allCases where part.isUsed(by: arguments.prefix) {
@@ -91,7 +145,7 @@ struct CommandRunner {
             notes.append("Could not read \(part.name) (\(reason)), so changes to them are not listed.")
         }
         let epoch = sandbox.osdMap.epoch
-        let reply = try sandbox.run(arguments, input: compiled(command.input, for: arguments.prefix))
+        let reply = try sandbox.run(arguments, input: input)
         // The output is dropped: it may hold keys, either real ones or ones that will never exist.
         guard reply.code >= 0 else { throw CommandError(code: reply.code, status: reply.status) }
         if arguments.prefix == "osd down" {
@@ -140,13 +194,8 @@ struct CommandRunner {
             if isHarmless { return (.skipped, "") }
             return (.unsupported, "'\(prefix)' acts on a monitor process and changes no map")
         }
-        for part in StatePart.allCases where part.isRequired(by: prefix) {
-            guard let reason = source.missing[part] else { continue }
-            return (.unsupported, "cannot plan '\(prefix)' without \(part.name): \(reason)")
-        }
         return nil
     }
-
 }
 
 extension CommandArguments {

@@ -9,6 +9,8 @@ struct PlanStep: Sendable {
         case refused(code: Int32)
         /// The effect of the command cannot be predicted.
         case unsupported
+        /// The reply depends on an input that only the real monitor has.
+        case notJudged
         case readOnly
         /// The step is harmless, and changes no map.
         case skipped
@@ -17,12 +19,14 @@ struct PlanStep: Sendable {
         case notRun
 
         var isRefusal: Bool { if case .refused = self { true } else { false } }
+        var isUnknown: Bool { self == .unsupported || self == .notJudged }
 
         var name: String {
             switch self {
             case .accepted: "accepted"
             case .refused: "refused"
             case .unsupported: "unsupported"
+            case .notJudged: "not judged"
             case .readOnly: "read-only"
             case .skipped: "skipped"
             case .simulated: "simulated"
@@ -48,11 +52,11 @@ struct PlanStep: Sendable {
         let masked = MaskedCommand(planned, arguments)
         command = masked.text
         line = planned.line
-        let isForeign = verdict == .unsupported || message.contains("no valid command found")
+        let isForeign = verdict.isUnknown || message.contains("no valid command found")
         (self.verdict, self.message) =
-            isForeign && planned.isDescribedByEvent || verdict == .unsupported && planned.isAcknowledged
+            isForeign && planned.isDescribedByEvent || verdict.isUnknown && planned.isAcknowledged
             ? (.skipped, "") : (verdict, masked.masking(message))
-        if self.verdict == .unsupported { coverage = .notJudged }
+        if self.verdict.isUnknown { coverage = .notJudged }
     }
 
     var title: String { (line.map { "line \($0): " } ?? "") + command }

@@ -17,8 +17,10 @@ package struct ClusterReader {
     private let timeout: Int
     private var state: ExportedState
     private var missing: [StatePart: String] = [
-        .internalState: "no command exports it; plan on a backup instead"
+        .internalState: "no command exports it; plan on a backup instead",
+        .configKeyValues: "they are secrets, and are not read; plan on a backup instead",
     ]
+    private var keyring = KeyRing()
     private var notes: [String] = []
 
     /// - Parameter timeout: seconds to wait for each reply; 0 means no limit.
@@ -59,7 +61,8 @@ package struct ClusterReader {
             try PlanSource.nodes(in: await $0.query("node ls"))
         }
         try await readConfiguration()
-
+        try await readMonitorVersions()
+        if prefixes.contains(where: StatePart.fileSystems.isUsed) { try await readMDSHealth() }
         try await readObjectStores()
         try await readPoolTotals()
         // Reading secrets needs more than read capabilities, so it is tried only for commands that use them.
@@ -68,11 +71,13 @@ package struct ClusterReader {
         // The manager comes last, because a timeout closes the session.
         let options = await readMonitorOptions()
         let statistics = await readStatistics()
+        if statistics == nil { missing[.pgStatistics] = "no manager has reported them" }
         var source = PlanSource(store: try state.makeStore())
         (source.commands, source.clients, source.options, source.statistics) = (
             matcher, clients, options, statistics
         )
         (source.missing, source.notes, source.quorum, source.nodes) = (missing, notes, quorum, nodes ?? [:])
+        source.keyring = keyring
         return source
     }
 
@@ -128,6 +133,34 @@ package struct ClusterReader {
         }
     }
 
+    private mutating func readMonitorVersions() async throws {
+        let versions = try await optional("the monitors' versions") {
+            try await $0.json([String: Int].self, "mon versions")
+        }
+        // The oldest monitor may lead, so only the fixes of its version are certain to apply.
+        let oldest = versions?.keys.map(ProgramVersion.init(pretty:)).min { $0.isOlder(than: $1) }
+        if let oldest { state.monitors.monitors[0] = DaemonMetadata(["ceph_version": oldest.pretty]) }
+    }
+
+    /// No command exports the reports of the MDS daemons, but the health checks show whether any has a warning.
+    private mutating func readMDSHealth() async throws {
+        struct Health: Decodable {
+            struct Check: Decodable {}
+            let checks: [String: Check]
+        }
+        let health = try await optional("the health checks") { try await $0.json(Health.self, "health") }
+        guard let health else {
+            missing[.mdsHealth] = "the health checks could not be read"
+            return
+        }
+        let ofMap = state.fsMap?.healthChecks(at: session.client.monMap?.release ?? .newest).checks
+        if let code = health.checks.keys.sorted().first(where: { $0.hasPrefix("MDS_") && ofMap?[$0] == nil })
+        {
+            missing[.mdsHealth] =
+                "the cluster has \(code), and no command exports them; plan on a backup instead"
+        }
+    }
+
     /// The metadata of all OSDs is large, so it is read only if some OSDs do not use BlueStore.
     private mutating func readObjectStores() async throws {
         struct Metadata: Decodable {
@@ -140,6 +173,7 @@ package struct ClusterReader {
             guard counts.keys.contains(where: { $0 != "bluestore" && $0 != "unknown" }) else { return [] }
             return try await reader.json([Metadata].self, "osd metadata")
         }
+        if stores == nil { missing[.osdMetadata] = "it could not be read" }
         for osd in stores ?? [] { state.objectStores[osd.id] = osd.osdObjectstore }
     }
 
@@ -167,10 +201,16 @@ package struct ClusterReader {
 
     private mutating func readKeys() async throws {
         do {
-            state.keys = try KeyRing(bytes: try await query("auth export"))
+            state.keys = try KeyRing(exported: try await query("auth export"))
         } catch let error as CommandError {
             missing[.keys] = "'auth export': \(error.status)"
+            return
         }
+        // Until its first rotation, the `mon.` key is only in the monitors' keyring files, which the export leaves out.
+        let own = try await optional(StatePart.monitorKey.name) {
+            try KeyRing(exported: await $0.query("auth get", ["entity": "mon."]))
+        }
+        keyring = own ?? KeyRing()
     }
 
     private mutating func readConfigKeys() async throws {
@@ -206,6 +246,7 @@ package struct ClusterReader {
                     && (try? known.set($0.name, to: $0.value, at: .file)) != nil
             }.map { ($0.name, $0.value) }
         }
+        missing[.options] = "no manager has reported the monitors' ceph.conf"
         notes.append(
             "Could not read the monitors' ceph.conf through the manager; only 'config set' values apply.")
         return []
