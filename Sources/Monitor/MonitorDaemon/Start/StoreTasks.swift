@@ -302,6 +302,7 @@ enum StoreTasks {
             CephEncoder.encode(LatestMonMap(version: UInt64(map.epoch), map: map), level: map.encodingLevel))
         transaction.put(.lastCommitted(StorePrefix.monMap), version: UInt64(map.epoch))
         if last == 0 { transaction.put(.firstCommitted(StorePrefix.monMap), version: UInt64(map.epoch)) }
+        try transaction.preventReplay(of: store)
         try store.apply(transaction, sync: true)
     }
 }

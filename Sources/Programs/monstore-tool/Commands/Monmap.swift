@@ -228,7 +228,9 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
             let database = try directory.engine.open(
                 exchange.newDatabase, options: StoreSettings.shared.options)
             try RepairDoubts.record([], of: directory, in: database)
-            try database.apply(stored.replacement(by: new))
+            var edit = stored.replacement(by: new)
+            try edit.preventReplay(of: database)
+            try database.apply(edit)
         } catch {
             StoreExchange.discard(exchange.newDatabase)
             throw error
@@ -330,6 +332,8 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
 
 extension SnapshotStore {
     fileprivate func differsOnlyInMonMaps(from other: SnapshotStore) throws -> Bool {
-        try firstDifference(from: other, outside: [StorePrefix.monMap, StorePrefix.mkfs]) == nil
+        // The edit may have trimmed the Paxos log. A monitor that has run since has also written its election epoch.
+        let edited: Set = [StorePrefix.monMap, StorePrefix.mkfs, StorePrefix.paxos]
+        return try firstDifference(from: other, outside: edited) == nil
     }
 }
