@@ -1,4 +1,4 @@
-# Three monitors:
+# Three monitors, which all must run for the first start:
 #   echo "FSID=$(uuidgen)" > .env                  # only once: the fsid must not change
 #   SOURCE_COMMIT=$(tools/lib/commit) docker compose up --detach
 #   docker compose exec mon-a monctl status

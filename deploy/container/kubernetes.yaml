@@ -49,7 +49,7 @@ metadata: {name: mon}
 spec:
   serviceName: mon
   replicas: 3
-  # Start all pods at once: a single monitor has no quorum and would never become ready.
+  # Start all pods at once: a new cluster needs all three, and no pod becomes ready without a quorum.
   podManagementPolicy: Parallel
   selector: {matchLabels: {app: mon}}
   template:

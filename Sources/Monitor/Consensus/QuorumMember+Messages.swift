@@ -78,7 +78,8 @@ extension QuorumMember {
         switch body {
         case let message as MMonProbe: prober.handle(message, peer)
         case let message as MMonElection: receiveElection(message, from: peer)
-        case let message as MMonSync: sync.handle(message, peer)
+        case let message as MMonSync:
+            if !origin.comparison.take(message, from: peer) { sync.handle(message, peer) }
         case let message as MMonGetVersionReply: rebuild?.take(message, from: peer)
         case let message as MMonScrub: if let sender = rank(of: peer) { scrub.handle(message, from: sender) }
         case let message as MMonPing:

@@ -47,6 +47,7 @@ package final class QuorumMember {
     package private(set) lazy var scrub = StoreScrub(member: self)
     package private(set) lazy var storeFault = StoreFault(member: self, repair: repair)
     private(set) lazy var sync = StoreSync(member: self)
+    private(set) lazy var origin = ClusterOrigin(member: self)
     private(set) lazy var peers = PeerWatch(member: self)
     private(set) lazy var slowDisk = SlowDiskFailover(member: self, permits: permits)
     private(set) lazy var slowPeers = SlowPeers(member: self, peers: peers)

@@ -195,6 +195,7 @@ package final class MonitorDaemon: @unchecked Sendable {
         monitor.build = BuildIdentity.description
         monitor.sessionLimit = descriptors.sockets.peers
         monitor.adoptReleases(of: configuration)
+        if configuration.commandLine.foundsWithAll { monitor.foundOnlyWithAllMembers() }
         monitor.services.keyValues.initialOptions = [.auth_allow_insecure_global_id_reclaim: false]
         environment.transactionDump = openTransactionDump()
         let auth = monitor.services.auth

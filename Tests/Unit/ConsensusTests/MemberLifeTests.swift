@@ -103,6 +103,9 @@ import Testing
 
     @Test func `a member that has missed a few commits gets them from its new leader`() throws {
         let network = try TestNetwork()
+        // A member at version 1 would copy the store, because probe replies do not offer that version.
+        network[0].propose("second")
+        network.run(0.1)
         network.isolated = [2]
         network.run(10)
         for text in ["two", "three"] {

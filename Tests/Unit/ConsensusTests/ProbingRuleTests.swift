@@ -139,6 +139,15 @@ import Testing
         #expect(replica.takeSent() == [fits ? "reply to 0" : "missing_features to 0"])
     }
 
+    @Test(arguments: [(1...1, 1), (1...3, 2), (3...5, 3)] as [(ClosedRange<UInt64>, UInt64)])
+    func `a reply does not offer an empty peer the whole log`(log: ClosedRange<UInt64>, first: UInt64) throws
+    {
+        let replica = try ScriptedReplica("c", log: log)
+        replica.start()
+        replica.receive(probe(of: "a"), from: 0)
+        #expect(try replica.lastSent(MMonProbe.self).paxosFirstVersion == first)
+    }
+
     @Test func `a prober outside the monmap is probed in turn`() throws {
         let replica = try probing()
         replica.receive(probe(of: "a"), from: 0)
@@ -163,7 +172,8 @@ import Testing
     @Test(
         arguments: [
             (1...3, 1...13, nil), (1...3, 1...14, "get_cookie_recent"), (1...3, 3...5, nil),
-            (1...3, 4...5, "get_cookie_full"), (nil, 1...5, nil), (nil, 2...5, "get_cookie_full"),
+            (1...3, 4...5, "get_cookie_full"), (nil, 1...5, "get_cookie_full"),
+            (nil, 2...5, "get_cookie_full"),
         ] as [(ClosedRange<UInt64>?, ClosedRange<UInt64>, String?)])
     func `a peer's log decides between an election and a sync`(
         own: ClosedRange<UInt64>?, peer: ClosedRange<UInt64>, request: String?

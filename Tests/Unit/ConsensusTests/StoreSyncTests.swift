@@ -8,6 +8,9 @@ import Testing
         missed: Int, fullSyncs: Int
     ) throws {
         let network = try TestNetwork(options: ["paxos_min": "20", "paxos_trim_min": "2"])
+        // A member at version 1 would copy the store, because probe replies do not offer that version.
+        network[0].propose("second")
+        network.run(0.1)
         network.isolated = [2]
         network.run(10)
         for number in 1...missed {

@@ -276,6 +276,7 @@ package final class Elector {
         // A monitor that is not in the monmap has no rank, and therefore no vote.
         guard rank >= 0 else { return }
         guard sender != rank else { return }
+        guard member.origin.admits(message) else { return member.prober.probe(sender) }
         environment.log(10, .mon, "election: \(message.op) from rank \(sender) in epoch \(message.epoch)")
         peers.heard(from: sender)
         if let map = newerMonMap(in: message) {

@@ -7,6 +7,8 @@ package enum ProbeResult: Hashable, Sendable {
     /// Authentication failed: the two monitors have different `mon.` keys.
     case wrongKey
     case otherCluster(CephUUID)
+    /// The peer has this cluster's fsid, but its cluster was founded separately.
+    case secondCluster
     /// The peer requires a newer release than this monitor supports.
     case requiresRelease(CephRelease)
     /// The peer is also looking for a quorum.
@@ -17,6 +19,7 @@ package enum ProbeResult: Hashable, Sendable {
         switch self {
         case .wrongKey: .wrongKey
         case .otherCluster: .otherCluster
+        case .secondCluster: .secondCluster
         default: nil
         }
     }
@@ -29,6 +32,7 @@ package enum ProbeResult: Hashable, Sendable {
         case .wrongKey: "\(QuorumFault.wrongKey.text): \(QuorumFault.wrongKey.advice)"
         case .otherCluster(let fsid):
             "\(QuorumFault.otherCluster.text), \(fsid): \(QuorumFault.otherCluster.advice)"
+        case .secondCluster: "\(QuorumFault.secondCluster.text): \(QuorumFault.secondCluster.advice)"
         case .requiresRelease(let release): "requires release \(release) or newer: upgrade this monitor"
         case .noQuorum: "is running, and has no quorum either"
         case .inQuorum: "is in a quorum"
@@ -49,7 +53,8 @@ extension Prober {
     private var ownFault: QuorumFault? {
         if member.isAwayForSlowDisk { return .diskSlow }
         if member.state == .synchronizing { return .syncing }
-        return member.isRebuilding ? .storeCorrupt : nil
+        if member.isRebuilding { return .storeCorrupt }
+        return results.values.contains(.secondCluster) ? .secondCluster : nil
     }
 
     /// An explanation for the operator of why there is no quorum; nil in a quorum.
@@ -75,14 +80,19 @@ extension Prober {
         let found = nonMembers.sorted { "\($0)" < "\($1)" }.compactMap { peer in
             results[peer].map { "a monitor at \(peer) \($0.text)" }
         }
-        let need =
-            ownEntry.memberName == nil
-            ? "this monitor is not in the monmap, and needs a quorum to add it"
-            : "\(monmap.majority) of \(monmap.count) monitors are required"
         let peers = (others + found).map { "\($0)." }.joined(separator: " ")
-        guard let rebuild = member.rebuild else { return "No quorum: \(need). " + peers }
+        guard let rebuild = member.rebuild else { return "No quorum: \(requirement). " + peers }
         return
             "The store is corrupt, and self-repair waits for a quorum of \(monmap.majority) other monitors. "
             + "\(peers) If they cannot form one: \(rebuild.advice)"
+    }
+
+    private var requirement: String {
+        if ownEntry.memberName == nil {
+            return "this monitor is not in the monmap, and needs a quorum to add it"
+        }
+        guard waitsForFounders else { return "\(monmap.majority) of \(monmap.count) monitors are required" }
+        return
+            "this monitor is empty, and waits for a peer with a store, or for all \(monmap.count) monitors to found a cluster"
     }
 }

@@ -19,6 +19,9 @@ package final class Prober: MemberComponent {
     package private(set) var results: [EntityAddressVector: ProbeResult] = [:]
     /// The fault that the latest contact with each member of the monmap has shown, also within a quorum.
     private(set) var faults: [String: QuorumFault] = [:]
+    /// Whether an empty monitor calls an election only when all members have replied. Members with a store are copied, so a
+    /// cluster is then founded only if every member is empty.
+    package var foundsOnlyWithAllMembers = false
     private let timer: OneShotTimer
 
     /// When the log last said that there is no quorum.
@@ -109,8 +112,7 @@ package final class Prober: MemberComponent {
             if member.state == .probing { bootstrap() }
         }
         if let name = ownEntry.memberName { outsideQuorum.insert(name) }
-        var probe = makeProbe(.probe)
-        probe.monRelease = member.program.newest
+        let probe = probeWithRelease
         for peer in monmap.ranks.indices where peer != member.rank { member.send(probe, toRank: peer) }
         for addresses in extraPeers.sorted(by: { $0.description < $1.description })
         where member.rank(of: addresses) == nil {
@@ -177,6 +179,16 @@ package final class Prober: MemberComponent {
         record(.wrongKey, at: addresses)
     }
 
+    private func recordSecondCluster(_ name: String, at addresses: EntityAddressVector) {
+        if !member.isInQuorum, results[fullAddresses(addresses)] != .secondCluster {
+            environment.log(
+                -1, .mon,
+                "keeping this store, and not joining: mon.\(name) at \(addresses) \(ProbeResult.secondCluster.text)"
+            )
+        }
+        record(.secondCluster, at: addresses)
+    }
+
     /// Returns a member's full addresses from the monmap, or `addresses` unchanged for a non-member.
     private func fullAddresses(_ addresses: EntityAddressVector) -> EntityAddressVector {
         member.rank(of: addresses).flatMap(monmap.info(ofRank:))?.publicAddresses ?? addresses
@@ -189,6 +201,15 @@ package final class Prober: MemberComponent {
     private func makeProbe(_ op: MMonProbe.Op) -> MMonProbe {
         MMonProbe(fsid: monmap.fsid, op: op, name: member.name, hasEverJoined: member.hasEverJoined)
     }
+
+    private var probeWithRelease: MMonProbe {
+        var probe = makeProbe(.probe)
+        probe.monRelease = member.program.newest
+        return probe
+    }
+
+    /// Probes a member in any state, to find out whether it belongs to this cluster.
+    func probe(_ rank: Int) { member.send(probeWithRelease, toRank: rank) }
 
     func handle(_ message: MMonProbe, _ session: MonitorPeer) {
         let sender = session.addresses
@@ -243,7 +264,8 @@ package final class Prober: MemberComponent {
             reply.quorum = CephSet(member.quorum.map(Int32.init(clamping:)))
             reply.leader = Int32(clamping: member.leader)
             reply.monMap = member.encodedMonMap
-            reply.paxosFirstVersion = paxos.firstCommitted
+            // An empty ceph-mon would replay a log that begins at version 1, and lack all offline edits of this store.
+            reply.paxosFirstVersion = max(paxos.firstCommitted, min(paxos.lastCommitted, 2))
             reply.paxosLastVersion = paxos.lastCommitted
         }
         note(reply.op == .missingFeatures ? .oldRelease : nil, at: session.addresses)
@@ -253,7 +275,10 @@ package final class Prober: MemberComponent {
     }
 
     private func handleProbeReply(_ message: MMonProbe, _ session: MonitorPeer) {
+        let relation = member.origin.relation(to: message, from: session)
+        guard relation != .foreign else { return recordSecondCluster(message.name, at: session.addresses) }
         record(message.quorum.isEmpty ? .noQuorum : .inQuorum, at: session.addresses)
+        guard relation == .same else { return }
         guard member.state == .probing || member.state == .synchronizing else {
             initialMembers.learn(from: message, at: session.addresses)
             return
@@ -268,10 +293,13 @@ package final class Prober: MemberComponent {
         let hasBootstrapped = initialMembers.learn(from: message, at: session.addresses)
         guard !hasBootstrapped, member.state == .probing else { return }
         if let rebuild = member.rebuild { return rebuild.take(message, from: session) }
+        catchUpOrJoin(message, session)
+    }
+
+    private func catchUpOrJoin(_ message: MMonProbe, _ session: MonitorPeer) {
         if message.paxosLastVersion >= sync.lastCommittedFloor {
-            // A peer whose log still begins at version 1 can bring this monitor up to date without a full
-            // sync.
-            if paxos.lastCommitted < message.paxosFirstVersion, message.paxosFirstVersion > 1 {
+            // An empty monitor also copies a store whose log begins at version 1, because no log has the offline edits.
+            if paxos.lastCommitted < message.paxosFirstVersion {
                 // A full sync erases the store, and a slow disk might never complete the copy.
                 guard !member.isAwayForSlowDisk else { return }
                 return sync.start(from: session.addresses, full: true)
@@ -288,8 +316,10 @@ package final class Prober: MemberComponent {
         }
     }
 
+    var waitsForFounders: Bool { foundsOnlyWithAllMembers && paxos.lastCommitted == 0 }
+
     private func electIfEnoughAnswered() {
-        let needed = isQuiet ? monmap.count : monmap.majority
+        let needed = isQuiet || waitsForFounders ? monmap.count : monmap.majority
         if outsideQuorum.count >= needed, ownEntry.memberName != nil { member.startElection() }
     }
 

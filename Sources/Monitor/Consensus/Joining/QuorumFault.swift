@@ -2,6 +2,7 @@
 package enum QuorumFault: String, Sendable {
     case addressLost = "address_lost"
     case otherCluster = "other_cluster"
+    case secondCluster = "second_cluster"
     case storeCorrupt = "store_corrupt"
     case wrongKey = "wrong_key"
     case oldRelease = "old_release"
@@ -14,6 +15,7 @@ package enum QuorumFault: String, Sendable {
         switch self {
         case .addressLost: "has an address that its host does not have"
         case .otherCluster: "belongs to another cluster"
+        case .secondCluster: "belongs to a separately founded cluster with the same fsid"
         case .storeCorrupt: "has a corrupt store"
         case .wrongKey: "has a different mon. key"
         case .oldRelease: "lacks the release or features that the cluster requires"
@@ -29,6 +31,8 @@ package enum QuorumFault: String, Sendable {
         case .addressLost:
             "if the host was renumbered, run 'monstore-tool DATA_DIRECTORY monmap --move a=ADDRESS --move b=…' on each stopped monitor's store, naming all monitors; if the address is translated (NAT), give the local address with --public-bind-addr"
         case .otherCluster: "compare fsid and mon_host"
+        case .secondCluster:
+            "compare the stores with 'monstore-tool DATA_DIRECTORY summary', stop the monitors of the unwanted cluster, and start them with --force-sync --yes-i-really-mean-it, which discards their stores"
         case .storeCorrupt:
             "replace the store if the other monitors have a quorum; otherwise run 'monstore-tool recover --dry-run'"
         case .wrongKey: "give all monitors the same keyring in their data directories"

@@ -344,7 +344,12 @@ final class StoreSync: MemberComponent {
                 hasUnreadVersions = false
                 member.notify(.storeSynced)
                 if member.isRebuilding { return member.exit(for: .rebuilt) }
-                member.bootstrap()
+                do {
+                    if isFull { try member.origin.adoptCopiedMonMap() }
+                    member.bootstrap()
+                } catch {
+                    member.fail("\(error)")
+                }
             }
         } catch {
             environment.log(0, .mon, "the copied store is inconsistent: \(error)")

@@ -38,6 +38,9 @@ extension Monitor {
         set { member.ownEntry.listeningAddresses = newValue }
     }
 
+    /// Makes an empty monitor found a cluster only together with all other members. Call this before it starts.
+    package func foundOnlyWithAllMembers() { member.prober.foundsOnlyWithAllMembers = true }
+
     /// The error message if this monitor was removed from the monmap and must not start.
     package var removal: String? { member.ownEntry.removalReason }
 

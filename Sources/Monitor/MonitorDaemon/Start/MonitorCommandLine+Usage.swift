@@ -45,6 +45,7 @@ extension MonitorCommandLine {
 
         store maintenance:
           --compact                compact the store at startup
+          --found-with-all         found a cluster only if all initial members are present and empty
           --force-sync --yes-i-really-mean-it
                                    discard the store and sync it from another monitor
           --extract-monmap FILE    write the store's monmap to FILE and exit

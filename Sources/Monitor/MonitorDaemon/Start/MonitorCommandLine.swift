@@ -36,6 +36,8 @@ package struct MonitorCommandLine: Sendable {
     package var compact = false
     package var forceSync = false
     package var reallyMeanIt = false
+    /// Whether a new cluster needs all initial members instead of a majority (`--found-with-all`).
+    package var foundsWithAll = false
     /// Whether to read the `mon.` key from the data directory (`--use-mon-keyring`).
     package var prefersKeyring = false
     /// `-f`: stay in the foreground; `-d`: also write no log file.
@@ -128,6 +130,7 @@ package struct MonitorCommandLine: Sendable {
         case "compact": compact = true
         case "use_mon_keyring": prefersKeyring = true
         case "force_sync": forceSync = true
+        case "found_with_all": foundsWithAll = true
         case "yes_i_really_mean_it": reallyMeanIt = true
         case "-f", "foreground": isForeground = true
         case "-d": (isForeground, logsToStandardError) = (true, true)
@@ -198,7 +201,7 @@ package struct MonitorCommandLine: Sendable {
 
     private static let switches = [
         "mkfs", "check", "release", "monmap", "keyring", "osdmap", "compact", "force_sync", "use_mon_keyring",
-        "foreground",
+        "foreground", "found_with_all",
         "metrics_addr",
         "log_json",
         "extract_monmap", "inject_monmap", "generate_keyring", "help", "version", "show_config",

@@ -12,7 +12,8 @@ struct Cause: Equatable, Sendable {
     /// All causes. Each comes before those that it can bring about.
     static let all: [Cause] =
         [
-            .nameUnresolved, .otherCluster, .syncPending, .addressLost, .wrongOwner, .storeCorrupt,
+            .nameUnresolved, .otherCluster, .secondCluster, .syncPending, .addressLost, .wrongOwner,
+            .storeCorrupt,
             .healthError,
             .storeMoved, .diskFull, .cannotStart, .wrongAddress, .notInitialMember, .notRunning,
             .hostUnreachable,
@@ -39,6 +40,7 @@ extension Cause {
 
     static let addressLost = Cause(.addressLost)
     static let otherCluster = Cause(.otherCluster)
+    static let secondCluster = Cause(.secondCluster)
     static let storeCorrupt = Cause(.storeCorrupt)
     static let wrongKey = Cause(.wrongKey)
     static let oldRelease = Cause(.oldRelease)

@@ -1,0 +1,94 @@
+import CephCluster
+import CephCommon
+import CephEncoding
+import CephMessages
+import MonitorStore
+import NIOCore
+
+/// Tells the monitors of this cluster from those of a second cluster with the same fsid, which a majority of empty monitors
+/// can found. A monitor takes no monmap, vote, Paxos value or store from such a peer.
+///
+/// The monmap's `created` identifies a founding, and every probe reply and election message has a monmap. An injected
+/// monmap may bring another time into the same cluster, so a ``LogComparison`` decides if the times differ.
+final class ClusterOrigin: MemberComponent {
+    enum Relation {
+        case same
+        /// The peer is ignored until a later probe can tell.
+        case undecided
+        case foreign
+    }
+
+    unowned let member: QuorumMember
+    let comparison: LogComparison
+
+    init(member: QuorumMember) {
+        self.member = member
+        comparison = LogComparison(member: member)
+    }
+
+    /// Judges the sender of a probe reply, and starts a comparison of the logs if that is needed.
+    func relation(to reply: MMonProbe, from peer: MonitorPeer) -> Relation {
+        guard let map = differingMap(in: reply.monMap) else { return .same }
+        let peerLog = (first: reply.paxosFirstVersion, last: reply.paxosLastVersion)
+        let ownLog = (first: paxos.firstCommitted, last: paxos.lastCommitted)
+        if monmap.epoch == 0, map.epoch > 0 { return Self.relation(of: peerLog, toRebuilt: ownLog) }
+        if map.epoch == 0, monmap.epoch > 0 { return Self.relation(of: ownLog, toRebuilt: peerLog) }
+        guard hasOtherFounding(map), comparison.verdicts[map.created] != .sameHistory else { return .same }
+        // An empty peer only repeats the monmap of a third monitor.
+        guard peerLog.last > 0 else { return .undecided }
+        if mayCopyAnyCluster { return .same }
+        if comparison.verdicts[map.created] == .otherHistory { return .foreign }
+        let start = max(ownLog.first, peerLog.first)
+        guard start < min(ownLog.last, peerLog.last) else { return .foreign }
+        comparison.start(with: peer.addresses, founded: map.created, after: start)
+        return .undecided
+    }
+
+    /// Whether the sender of an election message is known to belong to this cluster.
+    func admits(_ message: MMonElection) -> Bool {
+        guard let map = differingMap(in: message.monMap) else { return true }
+        // Only a probe reply shows whether a peer continues a rebuilt store.
+        if monmap.epoch == 0 { return map.epoch == 0 || paxos.lastCommitted == 0 }
+        return !hasOtherFounding(map) || comparison.verdicts[map.created] == .sameHistory
+    }
+
+    /// Switches to the monmap of a store that was copied from another cluster, even if that map has a lower epoch.
+    func adoptCopiedMonMap() throws {
+        let store = environment.store
+        guard let epoch = try store.version(.lastCommitted(StorePrefix.monMap)),
+            let value = try store.value(of: StoreKey(StorePrefix.monMap, "\(epoch)")),
+            let map = differingMap(in: value), hasOtherFounding(map)
+        else { return }
+        member.replaceMap(map)
+        member.elector.tracker.reset()
+    }
+
+    /// Whether this monitor is new, or the operator has discarded its store with `--force-sync`. A monitor that has erased
+    /// its store by itself, for a sync or a self-repair, still belongs to its cluster.
+    private var mayCopyAnyCluster: Bool {
+        guard paxos.lastCommitted == 0 else { return false }
+        return !member.hasEverJoined || (try? environment.store.value(of: .forceSync)) != nil
+    }
+
+    /// Decodes a monmap; nil if it is this monitor's or is unreadable, which the callers' next steps handle.
+    private func differingMap(in bytes: ByteBuffer) -> MonMap? {
+        bytes == member.encodedMonMap ? nil : try? CephDecoder.decode(MonMap.self, from: bytes)
+    }
+
+    /// A map of epoch 0 precedes the founding, and some very old clusters have no time.
+    private func hasOtherFounding(_ map: MonMap) -> Bool {
+        [map, monmap].allSatisfy { $0.epoch > 0 && !$0.created.isZero } && map.created != monmap.created
+    }
+
+    private typealias Log = (first: UInt64, last: UInt64)
+
+    /// Compares a cluster's log with that of a store without a committed monmap, such as the result of `rebuild`.
+    ///
+    /// A rebuilt log begins at a high version, and no log that continues it begins earlier. A log that ends before that
+    /// version is meant to be replaced: new monitors may have formed a quorum just before the rebuilt one started.
+    private static func relation(of log: Log, toRebuilt rebuilt: Log) -> Relation {
+        // Probe replies do not distinguish logs that begin at 1 and at 2.
+        let beginsEarlier = max(log.first, 2) < rebuilt.first
+        return beginsEarlier && log.last >= rebuilt.first ? .foreign : .same
+    }
+}

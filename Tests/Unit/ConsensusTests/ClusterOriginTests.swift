@@ -1,0 +1,179 @@
+import CephCluster
+import CephCommon
+import CephEncoding
+import CephMessages
+import MonitorStore
+import NIOCore
+import Testing
+
+@testable import Consensus
+
+/// How mon.c treats peers whose monmap has its fsid, but another time of creation.
+@Suite struct ClusterOriginTests {
+    private static func map(founded: UInt32, epoch: UInt32 = 5) -> MonMap {
+        var map = ScriptedReplica.monmap("abc", epoch: epoch)
+        map.created = UTime(seconds: founded)
+        return map
+    }
+
+    private static func encoded(_ map: MonMap) -> ByteBuffer {
+        CephEncoder.encode(map, level: map.encodingLevel)
+    }
+
+    private let own = map(founded: 100)
+    private let newer = map(founded: 200, epoch: 6)
+
+    private func started(
+        _ map: MonMap? = nil, log: ClosedRange<UInt64>? = 1...9, marks: [StoreKey] = [.joined]
+    ) throws -> ScriptedReplica {
+        let replica = try ScriptedReplica("c", monmap: map ?? own, log: log) { store in
+            for mark in marks { store.put(mark, version: 1) }
+        }
+        replica.start()
+        replica.writes = []
+        return replica
+    }
+
+    private func reply(to replica: ScriptedReplica, with map: MonMap, log: ClosedRange<UInt64>) {
+        var reply = replica.probeReply(of: 0, quorum: [0, 1], log: log)
+        reply.monMap = Self.encoded(map)
+        replica.receive(reply, from: 0)
+    }
+
+    /// Plays mon.a as the provider of a sync with one chunk.
+    private func provide(_ chunk: StoreTransaction, upTo last: UInt64, to replica: ScriptedReplica) {
+        replica.receive(MMonSync(op: .cookie, cookie: 7, lastCommitted: last), from: 0)
+        var message = MMonSync(op: .lastChunk, cookie: 7, lastCommitted: last)
+        message.chunk = CephEncoder.encode(chunk)
+        replica.receive(message, from: 0)
+    }
+
+    private func log(_ versions: ClosedRange<UInt64>, suffix: String = "") -> StoreTransaction {
+        var chunk = StoreTransaction()
+        for version in versions {
+            chunk.put(StorePrefix.paxos, version, ScriptedReplica.value("\(version)\(suffix)"))
+        }
+        return chunk
+    }
+
+    private func expectRefusal(by replica: ScriptedReplica, keeping map: MonMap) {
+        #expect(replica.member.state == .probing)
+        #expect(replica.member.monmap == map)
+        #expect(replica.writes.isEmpty)
+        #expect(replica.member.prober.fault(of: "c") == .secondCluster)
+        #expect(replica.lines.count { $0.hasPrefix("keeping this store, and not joining: mon.a") } == 1)
+    }
+
+    @Test(arguments: [2...9, 2...12, 2...90, 2...5] as [ClosedRange<UInt64>], [4, 5, 6] as [UInt32])
+    func `a peer with other Paxos values gives neither its monmap nor its store, and gets no election`(
+        peerLog: ClosedRange<UInt64>, epoch: UInt32
+    ) throws {
+        let replica = try started()
+        let map = Self.map(founded: 200, epoch: epoch)
+        reply(to: replica, with: map, log: peerLog)
+        provide(log(3...peerLog.upperBound, suffix: " elsewhere"), upTo: peerLog.upperBound, to: replica)
+        for _ in 0..<2 { reply(to: replica, with: map, log: peerLog) }
+        #expect(replica.takeSent() == ["get_cookie_recent to 0", "get_chunk to 0"])
+        expectRefusal(by: replica, keeping: own)
+    }
+
+    @Test func `a peer whose log has nothing in common does not replace the store`() throws {
+        let replica = try started()
+        reply(to: replica, with: newer, log: 500...900)
+        #expect(replica.takeSent() == [])
+        expectRefusal(by: replica, keeping: own)
+    }
+
+    @Test func `an injected monmap is adopted once the logs have proven equal`() throws {
+        let replica = try started()
+        reply(to: replica, with: newer, log: 2...12)
+        #expect(replica.member.monmap == own)
+        provide(log(3...12), upTo: 12, to: replica)
+        #expect(replica.paxos.lastCommitted == 9)
+        reply(to: replica, with: newer, log: 2...12)
+        #expect(replica.member.monmap == newer)
+    }
+
+    @Test func `an equal trim does not prove a common history`() throws {
+        var trim = StoreTransaction()
+        trim.erase(StorePrefix.paxos, "0")
+        var chunk = StoreTransaction()
+        chunk.put(StorePrefix.paxos, 9, CephEncoder.encode(trim))
+        let replica = try started()
+        try replica.memory.apply(chunk)
+        reply(to: replica, with: newer, log: 8...9)
+        provide(chunk, upTo: 9, to: replica)
+        reply(to: replica, with: newer, log: 8...9)
+        #expect(replica.member.monmap == own)
+    }
+
+    @Test func `an unanswered comparison is repeated, but not with every probe`() throws {
+        let replica = try started()
+        for _ in 0..<6 {
+            reply(to: replica, with: newer, log: 2...12)
+            replica.run(.seconds(2))
+        }
+        #expect(replica.takeSent().count { $0 == "get_cookie_recent to 0" } == 2)
+    }
+
+    @Test(arguments: [5, 6] as [UInt32])
+    func `a proposal from another cluster does not end a quorum`(epoch: UInt32) throws {
+        let replica = try started()
+        replica.recover(quorum: [0, 2])
+        var proposal = replica.member.elector.message(.propose)
+        proposal.epoch = replica.member.electionEpoch + 101
+        proposal.monMap = Self.encoded(Self.map(founded: 200, epoch: epoch))
+        replica.receive(proposal, from: 1)
+        #expect(replica.member.isPeon)
+        #expect(replica.member.monmap == own)
+        #expect(replica.takeSent() == ["probe to 1"])
+    }
+
+    @Test func `a monitor whose own sync was interrupted does not copy another cluster`() throws {
+        let replica = try started(log: nil, marks: [.joined, .inSync])
+        reply(to: replica, with: newer, log: 2...12)
+        expectRefusal(by: replica, keeping: own)
+    }
+
+    @Test func `a forced sync copies another cluster, and takes its older monmap`() throws {
+        let replica = try started(marks: [.joined, .forceSync])
+        let older = Self.map(founded: 200, epoch: 1)
+        reply(to: replica, with: older, log: 2...4)
+        var store = log(1...4, suffix: " elsewhere")
+        store.put(.firstCommitted(StorePrefix.paxos), version: 1)
+        store.put(StorePrefix.monMap, 1, Self.encoded(older))
+        store.put(.lastCommitted(StorePrefix.monMap), version: 1)
+        provide(store, upTo: 4, to: replica)
+        #expect(replica.paxos.lastCommitted == 4)
+        #expect(replica.member.monmap.created == older.created)
+        #expect(replica.member.monmap.epoch == 1)
+    }
+
+    @Test(arguments: [(66...80, true), (2...20, true), (2...80, false)] as [(ClosedRange<UInt64>, Bool)])
+    func `a rebuilt store follows no log that has begun earlier and has passed it`(
+        peerLog: ClosedRange<UInt64>, follows: Bool
+    ) throws {
+        let replica = try started(Self.map(founded: 100, epoch: 0), log: 66...66, marks: [])
+        reply(to: replica, with: newer, log: peerLog)
+        #expect((replica.member.monmap == newer) == follows)
+    }
+
+    // MARK: Founding
+
+    @Test(arguments: [false, true])
+    func `empty monitors found a cluster with a majority, unless all are required`(needsAll: Bool) throws {
+        let replica = try started(Self.map(founded: 0, epoch: 0), log: nil, marks: [])
+        replica.member.prober.foundsOnlyWithAllMembers = needsAll
+        replica.receive(replica.probeReply(of: 0, log: 0...0), from: 0)
+        #expect(replica.member.state == (needsAll ? .probing : .electing))
+        replica.receive(replica.probeReply(of: 1, log: 0...0), from: 1)
+        #expect(replica.member.state == .electing)
+    }
+
+    @Test func `a monitor with a store needs only a majority, even if a founding needs all`() throws {
+        let replica = try started()
+        replica.member.prober.foundsOnlyWithAllMembers = true
+        replica.receive(replica.probeReply(of: 0, log: 2...9), from: 0)
+        #expect(replica.member.state == .electing)
+    }
+}
