@@ -21,8 +21,8 @@ package struct AuthResult: Hashable, Sendable {
     package var allowAll: Bool
     /// The expiry time of the ticket that was presented or issued; nil if there is none.
     package var ticketExpires: UTime?
-    /// On a monitor: the permanent key with which the client authenticated. The session ends when that key is no longer
-    /// the client's.
+    /// On a monitor: the permanent key with which the peer authenticated, whichever side has connected. The session ends
+    /// when that key is replaced.
     package var provenKey: CryptoKey?
     /// On a monitor: the session that handles the client's later `MAuth` ticket renewals. Nil after an authorizer.
     package var serverSession: AuthServerSession?

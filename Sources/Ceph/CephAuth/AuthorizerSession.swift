@@ -5,7 +5,9 @@ import NIOCore
 /// The credential presented to a service, for any authentication method.
 enum Authorizer: Sendable {
     case none(name: AuthEntityName, globalID: UInt64)
-    case cephx(CephXAuthorizer, name: AuthEntityName, globalID: UInt64, expires: UTime)
+    /// `sharedKey` is the `mon.` key that seals a ticket between monitors.
+    case cephx(
+        CephXAuthorizer, name: AuthEntityName, globalID: UInt64, expires: UTime, sharedKey: CryptoKey? = nil)
 
     var method: AuthMethod {
         switch self {
@@ -22,14 +24,14 @@ enum Authorizer: Sendable {
             encoder.encode(name)
             encoder.integer(globalID)
             return encoder.buffer
-        case .cephx(let authorizer, _, _, _): return try authorizer.payload(using: &random)
+        case .cephx(let authorizer, _, _, _, _): return try authorizer.payload(using: &random)
         }
     }
 
     func payload(
         answering challenge: ByteBuffer, using random: inout some RandomNumberGenerator
     ) throws(AuthError) -> ByteBuffer {
-        guard case .cephx(let authorizer, _, _, _) = self else { return try payload(using: &random) }
+        guard case .cephx(let authorizer, _, _, _, _) = self else { return try payload(using: &random) }
         return try authorizer.payload(answering: challenge, using: &random)
     }
 
@@ -37,10 +39,11 @@ enum Authorizer: Sendable {
         switch self {
         case .none(let name, let globalID):
             return AuthResult(entityName: name, peerType: peer, globalID: globalID)
-        case .cephx(let authorizer, let name, let globalID, let expires):
+        case .cephx(let authorizer, let name, let globalID, let expires, let sharedKey):
             return AuthResult(
                 entityName: name, peerType: peer, globalID: globalID, sessionKey: authorizer.sessionKey,
-                connectionSecret: try authorizer.verify(reply: reply), ticketExpires: expires)
+                connectionSecret: try authorizer.verify(reply: reply), ticketExpires: expires,
+                provenKey: sharedKey)
         }
     }
 }

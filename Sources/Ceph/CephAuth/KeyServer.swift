@@ -26,6 +26,10 @@ package struct KeyServer: Hashable, Sendable, KeyStore {
     package var ciphers: CipherSettings?
     /// `--use-mon-keyring`: whether the entries of ``keyring`` override those of ``data``.
     package var prefersKeyring = false
+    /// The use of the `mon.` key in ``keyring`` while ``data`` has a different one.
+    package var keyringUse = KeyringUse.offered
+    /// The `mon.` key in a Paxos value that this monitor has accepted, and that its peers may have committed.
+    package var proposedMonitorsKey: CryptoKey?
 
     package init(
         data: KeyServerData = KeyServerData(), keyring: KeyRing = KeyRing(), ciphers: CipherSettings? = nil
@@ -33,22 +37,6 @@ package struct KeyServer: Hashable, Sendable, KeyStore {
         self.data = data
         self.keyring = keyring
         self.ciphers = ciphers
-    }
-
-    /// The key that monitors share. Since 20.2.4, `auth rotate mon.` replaces it for the entire cluster; the
-    /// monitor's keyring is used if the auth database has no such key.
-    package var monitorsKey: CryptoKey? {
-        let name = AuthEntityName(.mon)
-        return ciphers == nil ? keyring.secret(of: name) ?? secret(of: name) : secret(of: name)
-    }
-
-    /// The keys that this monitor may present to other monitors, ``monitorsKey`` first. There are two if the
-    /// store and the keyring file disagree, because either may have missed a rotation.
-    var monitorKeyCandidates: [CryptoKey] {
-        guard let first = monitorsKey else { return [] }
-        let name = AuthEntityName(.mon)
-        let known = [data.secrets[name]?.key, keyring.secret(of: name)].compactMap(\.self)
-        return [first] + known.filter { $0.secret != first.secret }
     }
 
     /// Whether clients may authenticate with keys of this type.
@@ -62,6 +50,12 @@ package struct KeyServer: Hashable, Sendable, KeyStore {
     }
 
     package func secret(of name: AuthEntityName) -> CryptoKey? { auth(of: name)?.key }
+
+    /// Whether a key is an entity's current or pending key.
+    package func isKey(_ key: CryptoKey, of name: AuthEntityName) -> Bool {
+        guard let auth = auth(of: name) else { return false }
+        return auth.key.secret == key.secret || (!key.isEmpty && auth.pendingKey.secret == key.secret)
+    }
 
     /// An entity's capabilities for a service, empty if it has none; nil for an unknown entity.
     package func capabilities(of name: AuthEntityName, for service: EntityType) -> AuthCapsInfo? {

@@ -144,8 +144,9 @@ extension MonitorAuthServer {
         }
         guard request.method == .cephx else { return .done(try believed(request), reply: ByteBuffer()) }
         var (check, random) = (check, environment.random)
+        let key = sealingKey(of: request.payload)
         let outcome = try check.check(
-            request.payload, keys: MonitorsKey(key: environment.keys()?.monitorsKey),
+            request.payload, keys: MonitorsKey(key: key),
             secretLength: request.isV1Authorizer ? 0 : request.mode.secretLength,
             asksChallenge: request.canAnswerChallenge, using: &random)
         switch outcome {
@@ -158,9 +159,19 @@ extension MonitorAuthServer {
                 entityName: info.ticket.name, globalID: info.ticket.globalID,
                 sessionKey: info.sessionKey, connectionSecret: connectionSecret,
                 capabilities: info.ticket.caps.caps, allowAll: info.ticket.caps.allowAll,
-                ticketExpires: info.ticket.expires)
+                ticketExpires: info.ticket.expires, provenKey: key)
             return .done(try result.from(request), reply: payload)
         }
+    }
+
+    /// The accepted `mon.` key that opens an authorizer. If none does, the first key, so that the check reports why.
+    private func sealingKey(of authorizer: ByteBuffer) -> CryptoKey? {
+        let keys = environment.keys()?.acceptedMonitorKeys ?? []
+        let other = keys.dropFirst().first { key in
+            var decoder = CephDecoder(authorizer)
+            return (try? CephXAuthorizerCheck.open(&decoder, keys: MonitorsKey(key: key))) != nil
+        }
+        return other ?? keys.first
     }
 
     /// Accepts the unverified claims in an authorizer of method none: version u8, name, global id u64.

@@ -4,22 +4,33 @@ import Synchronization
 
 /// Chooses the `mon.` key for each connection to another monitor.
 ///
-/// A monitor that was down during `auth rotate mon.` has the old key in its store, and an operator has put the new key
-/// into its keyring file. The monitor cannot tell which of them a peer accepts, so it tries them in turn.
+/// Around a rotation, a monitor has several keys and cannot tell which of them a peer accepts. It tries them in turn,
+/// and begins with the key that the peer accepted last.
 final class MonitorKeyChoice: Sendable {
-    /// For each peer, the number of attempts since the last one that succeeded.
-    private let attempts = Mutex<[EntityAddressVector: Int]>([:])
+    private struct Attempt {
+        let key: CryptoKey
+        var wasAccepted = false
+    }
+
+    /// The last attempt with each peer.
+    private let attempts = Mutex<[EntityAddressVector: Attempt]>([:])
 
     /// The key for the next attempt; nil if there are no candidates.
     func next(of candidates: [CryptoKey], for peer: EntityAddressVector) -> CryptoKey? {
-        guard candidates.count > 1 else { return candidates.first }
-        return attempts.withLock { attempts in
-            let count = attempts[peer, default: 0]
-            attempts[peer] = count + 1
-            return candidates[count % candidates.count]
+        attempts.withLock { attempts in
+            guard candidates.count > 1 else {
+                attempts[peer] = nil
+                return candidates.first
+            }
+            var index = 0
+            if let last = attempts[peer], let tried = candidates.firstIndex(of: last.key) {
+                index = last.wasAccepted ? tried : (tried + 1) % candidates.count
+            }
+            attempts[peer] = Attempt(key: candidates[index])
+            return candidates[index]
         }
     }
 
-    /// Records that the peer accepted a key. The next connection starts with the first candidate again.
-    func accepted(by peer: EntityAddressVector) { attempts.withLock { $0[peer] = nil } }
+    /// Records that the peer accepted the key of the last attempt.
+    func accepted(by peer: EntityAddressVector) { attempts.withLock { $0[peer]?.wasAccepted = true } }
 }

@@ -54,7 +54,7 @@ package struct MonitorPeerAuthClient: AuthClient {
         var random = environment.random
         let grant: TicketGrant
         if peer == .mon {
-            guard let secret = keyChoice.next(of: keys.monitorKeyCandidates, for: addresses) else {
+            guard let secret = keyChoice.next(of: keys.offeredMonitorKeys, for: addresses) else {
                 throw AuthError(
                     AuthError.noEntity, "couldn't get secret for mon service from keyring or keyserver")
             }
@@ -69,6 +69,7 @@ package struct MonitorPeerAuthClient: AuthClient {
             CephXAuthorizer(
                 globalID: 0, service: peer, ticket: try grant.blob(using: &random),
                 sessionKey: grant.sessionKey,
-                using: &random), name: name, globalID: 0, expires: grant.ticket.expires)
+                using: &random), name: name, globalID: 0, expires: grant.ticket.expires,
+            sharedKey: peer == .mon ? grant.serviceSecret : nil)
     }
 }

@@ -67,6 +67,7 @@ package final class Monitor {
     private(set) lazy var turns = TurnRunner(monitor: self)
     private(set) lazy var sessionTable = SessionTable(monitor: self)
     private(set) lazy var formerAddressKeeper = FormerAddressKeeper(monitor: self)
+    private(set) lazy var keyKeeper = MonitorKeyKeeper(monitor: self)
     private(set) lazy var gate = RequestGate(monitor: self)
     private(set) lazy var writeQueues = WriteQueues(monitor: self)
     private(set) lazy var forwarder = RequestForwarder(monitor: self)
@@ -180,6 +181,7 @@ package final class Monitor {
     private func tick() {
         member.tick()
         sessionTable.tick()
+        keyKeeper.review()
         manager.dropAbandonedCommands()
         serviceHost.tickWhenActive()
         // A new attempt drops the requests whose clients have left, and lets the others wait again.

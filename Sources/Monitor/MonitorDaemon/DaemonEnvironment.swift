@@ -330,6 +330,21 @@ package final class DaemonEnvironment: Environment {
         }
     }
 
+    package func saveInKeyring(_ entry: EntityAuth) {
+        let file = KeyringFile(path: "\(dataDirectory)/keyring")
+        fileWriter.async { [failingTasks] in
+            do {
+                try file.save(entry)
+                failingTasks.succeeded(.writing("keyring"))
+            } catch {
+                failingTasks.failed(
+                    .writing("keyring"),
+                    "cannot replace the old mon. key in \(file.path): \(error); write the output of 'ceph auth get mon.' "
+                        + "to that file, then restart the monitor")
+            }
+        }
+    }
+
     package func writeClusterLog(_ entries: [LogEntry]) { sink.writeCluster(entries) }
 
     package func writeOwnLogEntry(_ entry: LogEntry) { sink.writeOwn(entry) }

@@ -44,6 +44,8 @@ package protocol Environment: ConsensusEnvironment {
     func writeOwnLogEntry(_ entry: LogEntry)
     /// Writes a small file in the data directory, such as `min_mon_release`, which is read at the next start.
     func writeFile(_ name: String, _ text: String)
+    /// Replaces the entry of `mon.` in the data directory's keyring file.
+    func saveInKeyring(_ entry: EntityAuth)
     /// The metadata of this process and its host, for `ceph mon metadata`.
     func metadata() -> DaemonMetadata
 
@@ -64,6 +66,7 @@ extension Environment {
     package func giveUpMonitors(except known: Set<EntityAddressVector>) {}
     package func writeOwnLogEntry(_ entry: LogEntry) {}
     package func writeFile(_ name: String, _ text: String) {}
+    package func saveInKeyring(_ entry: EntityAuth) {}
     package func didAuthenticate(_ connection: ConnectionID) {}
     package func silence(of connection: ConnectionID) -> Duration? { nil }
     package var unsentBytes: Int { 0 }

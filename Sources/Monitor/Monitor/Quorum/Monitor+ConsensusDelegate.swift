@@ -31,6 +31,7 @@ extension Monitor: ConsensusDelegate {
         case .quorumFormed(let metadata): activate(with: metadata)
         case .restarted(let hadQuorum):
             forwarder.quorumEnded()
+            keyKeeper.quorumEnded()
             if hadQuorum { sessionTable.scheduleOutOfQuorumCheck() }
             for service in services.all { service.restart() }
         case .otherLeaderSeen: for service in services.all { service.forgetBeacons() }
@@ -56,6 +57,7 @@ extension Monitor: ConsensusDelegate {
             turns.restoreOrderOfArrival()
             ReleaseChoice(monitor: self).shareDeclinedRelease()
             serviceHost.runMissedTick()
+            keyKeeper.review()
         }
     }
 

@@ -16,6 +16,7 @@ struct MonitorHealth: MonitorObservations, MonitorComponent {
         checkOwnDiskSpeed(&checks)
         checkSessions(&checks)
         checkReclaims(&checks)
+        monitor.keyKeeper.check(&checks)
         if monitor.commands.extras.hasNewerDaemons { UnsupportedRelease.check(monitor.services, &checks) }
         return checks
     }

@@ -17,6 +17,7 @@ struct MonitorMetadataStore: MonitorComponent {
         if !monitor.member.program.isCephMon {
             values[MonitorProgram.metadataKey] = "swift-ceph-mon"
             values[MonitorProgram.renewalsKey] = "true"
+            values[MonitorKeySource.metadataKey] = "true"
         }
         let choice = ReleaseChoice(monitor: monitor)
         values[MonitorProgram.upgradeKey] = choice.installedUpgrade?.short

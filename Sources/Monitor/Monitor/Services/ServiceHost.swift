@@ -63,7 +63,9 @@ final class ServiceHost: MonitorComponent {
         case .monMapCommitted(let map): if monitor.member.adopt(map) { mustBootstrap = true }
         case .joined: if !monitor.hasEverJoined { monitor.member.markJoined() }
         case .optionsCommitted(let values): monitor.applyCentralOptions(values)
-        case .keysCommitted: monitor.sessionTable.keysChanged()
+        case .keysCommitted:
+            if monitor.keyKeeper.keysCommitted() { mustBootstrap = true }
+            monitor.sessionTable.keysChanged()
         case .mgrMapPublished: monitor.manager.mapChanged()
         case .healthProposed(let checks, let service):
             monitor.services.health.logTransition(to: checks, of: service)

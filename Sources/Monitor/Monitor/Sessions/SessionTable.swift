@@ -61,6 +61,7 @@ final class SessionTable: MonitorComponent {
                 10, .mon,
                 "session \(session.connection.rawValue) of \(session.name) (\(session.authName)) at \(session.addresses) opened"
             )
+            if session.name.type == .mon { monitor.keyKeeper.sessionOpened(session) }
             checkKey(of: session)
             monitor.services.auth.noteKey(of: session)
             if session.isAuthenticated { monitor.formerAddressKeeper.noteArrival(of: session) }
@@ -166,15 +167,16 @@ final class SessionTable: MonitorComponent {
     func keysChanged() { for session in inOrder { checkKey(of: session) } }
 
     /// Revokes a session whose key was removed or replaced; otherwise applies the entity's current
-    /// capabilities.
+    /// capabilities. ``MonitorKeyKeeper`` checks the sessions of monitors.
     private func checkKey(of session: Session) {
-        guard let key = session.provenKey, let keys = monitor.services.auth.keyServer else {
+        guard session.name.type != .mon, let key = session.provenKey,
+            let keys = monitor.services.auth.keyServer
+        else {
             return
         }
-        guard let auth = keys.auth(of: session.authName) else { return revoke(session) }
-        let isCurrentKey = auth.key.secret == key.secret
-        let isPendingKey = !key.isEmpty && auth.pendingKey.secret == key.secret
-        guard isCurrentKey || isPendingKey else { return revoke(session) }
+        guard keys.isKey(key, of: session.authName), let auth = keys.auth(of: session.authName) else {
+            return revoke(session)
+        }
         guard session.takeCapabilities(auth.caps[EntityType.mon.name] ?? ByteBuffer()) else { return }
         session.subscriptions = session.subscriptions.filter {
             session.maySubscribe(to: $0.key, at: monitor.release)

@@ -28,8 +28,6 @@ final class KeySnapshot: Sendable {
     func preferUntilLoaded(_ key: CryptoKey) {
         keys.withLockedValue { server in
             server?.data.secrets[AuthEntityName(.mon)] = EntityAuth(key: key, capTexts: [("mon", "allow *")])
-            // Only a server with cipher settings prefers its database.
-            server?.ciphers = CipherSettings()
         }
     }
 

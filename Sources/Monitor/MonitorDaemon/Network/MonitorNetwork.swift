@@ -134,7 +134,7 @@ final class MonitorNetwork: MessageTransport, Dispatcher, @unchecked Sendable {
         if let auth = connection.auth {
             // The messenger accepts a peer as a monitor only if it has authenticated with the `mon.` key.
             if connection.peerType == .mon {
-                session.acceptMonitor()
+                session.acceptMonitor(key: auth.provenKey)
             } else if !session.accept(auth) {
                 return close(ConnectionID(id))
             }

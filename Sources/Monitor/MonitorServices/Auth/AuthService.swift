@@ -25,6 +25,10 @@ package final class AuthService: ServiceState, PaxosService {
     var usedPendingKeys: CephMap<AuthEntityName, CryptoKey> = [:]
     /// `--use-mon-keyring`: whether the `mon.` key in the keyring file overrides the cluster's.
     package var prefersKeyring = false
+    /// The use of the `mon.` key in ``keyring`` once the auth database has replaced it.
+    package var keyringUse = KeyServer.KeyringUse.offered
+    /// The `mon.` key in a value that this monitor has accepted, but has not seen committed.
+    package var proposedMonitorsKey: CryptoKey?
     private var globalIDs = GlobalIDSource()
     /// At most 10,000, and none without a quorum.
     private var waitingForGlobalIDs: [(UInt64?) -> Void] = []
@@ -59,6 +63,8 @@ package final class AuthService: ServiceState, PaxosService {
         guard lastCommitted > 0 else { return nil }
         var server = KeyServer(data: state.keys, keyring: keyring, ciphers: ciphers)
         server.prefersKeyring = prefersKeyring
+        server.keyringUse = keyringUse
+        server.proposedMonitorsKey = proposedMonitorsKey
         return server
     }
 
@@ -131,6 +137,14 @@ package final class AuthService: ServiceState, PaxosService {
         guard let version = try next(AuthVersion.self, in: proposal) else { return }
         var next = state
         try next.apply(version)
+    }
+
+    /// The `mon.` key that a proposal leads to; nil if the proposal changes no key.
+    package func monitorsKey(after proposal: StoreTransaction) throws -> CryptoKey? {
+        guard let version = try next(AuthVersion.self, in: proposal) else { return nil }
+        var next = state
+        try next.apply(version)
+        return KeyServer(data: next.keys).storedMonitorsKey
     }
 
     package func encodeFull(into transaction: inout StoreTransaction) throws {

@@ -41,7 +41,16 @@ struct KeyRotationCommands: AuthCommands {
         }
         auth.key = service.newKey(kind)
         try service.add(.add(name, auth))
-        return .propose(call.keyring(KeyRing([name: auth])))
+        let status = name == AuthEntityName(.mon) ? absentMonitorsNote : ""
+        return .propose(call.keyring(KeyRing([name: auth]), status: status))
+    }
+
+    /// Names the monitors that will not learn a new `mon.` key, because they are out of the quorum.
+    private var absentMonitorsNote: String {
+        let absent = context.monmap.ranks.enumerated().filter { !context.quorum.members.contains($0.offset) }
+        guard !absent.isEmpty else { return "" }
+        return "out of the quorum: \(absent.map { "mon.\($0.element)" }.joined(separator: ", ")); "
+            + "write the new keyring to the file keyring in the data directory of each, then restart it"
     }
 
     /// Regenerates all keys that seal service tickets, which invalidates older tickets. Auth tickets stay valid,

@@ -25,8 +25,10 @@ package final class Session {
     package var isAuthenticated = false
     /// Whether the session has been closed. The peer resends its unanswered requests in its next session.
     package var isClosed = false
-    /// The key with which the peer authenticated; nil for monitors, and if cephx is disabled.
+    /// The key with which the peer authenticated; nil if cephx is disabled.
     package private(set) var provenKey: CryptoKey?
+    /// Whether the peer's key was removed or replaced, and the peer has not authenticated since.
+    package private(set) var isRevoked = false
     /// The encoding from which ``caps`` was last parsed.
     private var encodedCaps: ByteBuffer?
     /// The exchange that handles the `MAuth` messages with which the peer renews its tickets.
@@ -116,14 +118,16 @@ package final class Session {
         if name.type == .osd, let number = Int64(authName.id) { name.number = number }
         globalID = result.globalID
         provenKey = result.provenKey
+        isRevoked = false
         if let session = result.serverSession { authentication = AuthMessageExchange(session: session) }
         if result.allowAll { caps = .allowAll } else { takeCapabilities(result.capabilities) }
         return true
     }
 
-    /// Marks the peer as authenticated with the `mon.` key.
-    package func acceptMonitor() {
+    /// Marks the peer as authenticated with a `mon.` key.
+    package func acceptMonitor(key: CryptoKey? = nil) {
         isAuthenticated = true
+        provenKey = key
         authName = AuthEntityName(.mon)
         caps = .allowAll
     }
@@ -143,6 +147,7 @@ package final class Session {
     /// Removes all rights after the peer's key became invalid. The peer can only authenticate again.
     package func revoke() {
         isAuthenticated = false
+        isRevoked = true
         provenKey = nil
         encodedCaps = nil
         caps = MonCap()
