@@ -217,12 +217,23 @@ extension CephXServerSession {
         return nil
     }
 
+    /// An auth ticket outlives its key by days, so the ticket alone does not entitle a client to more.
+    private func requireCurrentKey(_ keys: KeyServer) throws(AuthError) {
+        guard let key, keys.isKey(key, of: name) else {
+            throw .denied("\(name) has not authenticated with its current key")
+        }
+    }
+
     /// Handles `CEPHX_GET_PRINCIPAL_SESSION_KEY`. The request has an authorizer for the monitors and a mask
     /// of services; the reply has a header and the tickets.
     private func serviceTickets<Generator>(
         _ decoder: inout CephDecoder, _ issue: inout Issue<Generator>
     ) throws(AuthError) -> ByteBuffer {
+        try requireCurrentKey(issue.keys)
         let (shown, _) = try CephXAuthorizerCheck.open(&decoder, keys: issue.keys)
+        guard shown.ticket.name == name else {
+            throw .denied("\(name) presented a ticket of \(shown.ticket.name)")
+        }
         let request = try decoder.read("CephXServiceTicketRequest", as: CephXServiceTicketRequest.self)
         let (grants, missing) = issue.grants(
             request.keys, parent: shown.ticket, kind: shown.sessionKey.kind)
@@ -239,6 +250,7 @@ extension CephXServerSession {
     /// Handles `CEPHX_GET_ROTATING_KEY`. The reply has a header and the sealed `RotatingSecrets` as a
     /// bufferlist.
     private func rotatingKeys<Generator>(_ issue: inout Issue<Generator>) throws(AuthError) -> ByteBuffer {
+        try requireCurrentKey(issue.keys)
         guard let sealed = try issue.keys.sealedRotatingSecrets(for: name, key: key, using: &issue.random)
         else {
             throw .denied("no rotating keys for \(name)")

@@ -179,6 +179,33 @@ struct MessageSessionTests {
         #expect(refusal { try monitor.handle(ByteBuffer(bytes: [0, 2])) } == AuthError.accessDenied)
     }
 
+    @Test func `An auth ticket gets no service tickets without the entity's current key`() throws {
+        let server = MonitorAuthServer(cluster.environment)
+        let agreement = try server.agree(with: cluster.client(TestCluster.osd))
+        var random = cluster.source
+        var request = CephEncoder()
+        request.encode(CephXRequestHeader(requestType: CephXRequestHeader.principalSessionKey))
+        let tickets = try #require(agreement.client.clientSession).tickets
+        request.raw(
+            try tickets.authorizer(for: .auth, globalID: 4100, using: &random).payload(using: &random))
+        request.encode(CephXServiceTicketRequest(keys: EntityType.osd.rawValue))
+        var own = Monitor(cluster: cluster, session: agreement.server.serverSession)
+        #expect(refusal { try own.handle(request.buffer) } == nil)
+
+        var ofOtherEntity = Monitor(
+            cluster: cluster, session: try server.agree(with: cluster.client()).server.serverSession)
+        #expect(refusal { try ofOtherEntity.handle(request.buffer) } == AuthError.accessDenied)
+        let keyless = CephXServerSession(
+            name: TestCluster.osd, globalID: 4100, isNewGlobalID: false, using: &random)
+        var unauthenticated = Monitor(cluster: cluster, session: .cephx(keyless))
+        #expect(refusal { try unauthenticated.handle(request.buffer) } == AuthError.accessDenied)
+
+        let new = CryptoKey.generate(.aes, now: cluster.now, using: &random)
+        cluster.state.withLock { $0.keys.data.secrets[TestCluster.osd]?.key = new }
+        #expect(refusal { try own.handle(request.buffer) } == AuthError.accessDenied)
+        #expect(refusal { try own.handle(CephXClientSession.rotatingKeysRequest) } == AuthError.accessDenied)
+    }
+
     @Test func `A service without keys is an error only if no other service was requested`() throws {
         let server = MonitorAuthServer(cluster.environment)
         let agreement = try server.agree(with: cluster.client(wanted: [.osd]))
