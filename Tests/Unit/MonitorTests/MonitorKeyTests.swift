@@ -189,4 +189,34 @@ import Testing
         try quorum.advance(seconds: 5)
         #expect(status.hasPrefix("out of the quorum: mon.c;"))
     }
+
+    @Test(arguments: [0, 1])
+    func `A client whose key is rotated reads the new key only from its own rotation`(rank: Int) throws {
+        let name = AuthEntityName(.client, "admin")
+        let entry = try #require(monitors[0].services.auth.auth(of: name))
+        let sessions = (0..<2).map { _ in
+            quorum.connect(EntityName(.client, -1), at: EntityAddressVector(), to: rank)
+        }
+        let commands = [
+            #"{"prefix": "auth rotate", "entity": "client.admin"}"#,
+            #"{"prefix": "auth caps", "entity": "client.admin", "caps": ["mon", "allow *"]}"#,
+        ]
+        for session in sessions {
+            try #require(session.accept(AuthResult(entityName: name, allowAll: true, provenKey: entry.key)))
+        }
+        for (session, command) in zip(sessions, commands) {
+            var message = MMonCommand()
+            message.fsid = monitors[0].monmap.fsid
+            message.command = [command]
+            monitors[rank].receive(MessageEnvelope(message), on: session.connection)
+        }
+        try quorum.advance(seconds: 5)
+        let new = try #require(monitors[0].services.auth.auth(of: name)).key
+        let hasNewKey = sessions.map { session in
+            quorum.sent.filter { $0.connection == session.connection }.contains {
+                String(buffer: $0.message.body.data).contains("\(new)")
+            }
+        }
+        #expect(hasNewKey == [true, false])
+    }
 }

@@ -55,8 +55,25 @@ extension Monitor {
         } else if let proxy = request.session.proxy {
             forwarder.sendRoute(envelope, for: request, to: proxy)
         } else {
-            environment.send(envelope, on: request.session.connection)
+            send(envelope, toSenderOf: request)
         }
+    }
+
+    /// Sends a reply on its request's connection. A command that ran while the sender's key was being replaced may have
+    /// printed the new key, so a revoked session gets no output, except that of its own rotation.
+    func send(_ reply: MessageEnvelope, toSenderOf request: Request) {
+        var reply = reply
+        if request.session.isRevoked, let ack = reply.body.as(MMonCommandAck.self),
+            ack.data.readableBytes > 0,
+            request.command?.arguments.prefix != "auth rotate"
+        {
+            let refusal = CommandReply(
+                CommandError(.accessDenied, "the key of this session was removed or replaced"))
+            reply = MessageEnvelope(
+                MMonCommandAck(result: refusal.code, resultString: refusal.status, command: ack.command),
+                tid: reply.tid, source: reply.source)
+        }
+        environment.send(reply, on: request.session.connection)
     }
 
     /// Replies to a command, after the updates that its change causes. A manager would otherwise overwrite its next write.

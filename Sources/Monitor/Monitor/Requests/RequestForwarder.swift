@@ -152,7 +152,7 @@ final class RequestForwarder: MonitorComponent {
         if let localReply = request.localReply {
             localReply(reply)
         } else {
-            environment.send(reply, on: request.session.connection)
+            monitor.send(reply, toSenderOf: request)
         }
     }
 
