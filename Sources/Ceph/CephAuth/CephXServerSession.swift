@@ -250,7 +250,8 @@ extension CephXServerSession {
     /// Handles `CEPHX_GET_ROTATING_KEY`. The reply has a header and the sealed `RotatingSecrets` as a
     /// bufferlist.
     private func rotatingKeys<Generator>(_ issue: inout Issue<Generator>) throws(AuthError) -> ByteBuffer {
-        try requireCurrentKey(issue.keys)
+        // Before authentication, the reply is sealed with the current key, so it may be sent, as ceph-mon does.
+        if key != nil { try requireCurrentKey(issue.keys) }
         guard let sealed = try issue.keys.sealedRotatingSecrets(for: name, key: key, using: &issue.random)
         else {
             throw .denied("no rotating keys for \(name)")

@@ -65,8 +65,7 @@ struct CipherSettingsTests {
         #expect(refusal { try server.agree(with: cluster.client()) } == AuthError.accessDenied)
     }
 
-    @Test func `With cipher settings, the stored monitor key overrides the keyring file`()
-        throws
+    @Test func `With and without cipher settings, the stored monitor key overrides the keyring file`() throws
     {
         let monitors = AuthEntityName(.mon)
         let cluster = TestCluster(cipher: .aes256k)
@@ -74,7 +73,7 @@ struct CipherSettingsTests {
         let new = EntityAuth(key: .generate(.aes256k, now: cluster.now, using: &random))
         cluster.state.withLock { $0.keys.data.secrets[monitors] = new }
         let old = cluster.keys.keyring.keys[monitors]?.key
-        #expect(cluster.keys.monitorsKey == old)
+        #expect(cluster.keys.monitorsKey == new.key)
         cluster.state.withLock { $0.keys.ciphers = .strict }
         #expect(cluster.keys.monitorsKey == new.key)
         cluster.state.withLock { $0.keys.data.secrets[monitors] = nil }
