@@ -355,6 +355,6 @@ extension MonMap {
             || disallowedLeaders != old.disallowedLeaders || stretchModeEnabled != old.stretchModeEnabled
             || tiebreakerMonitor != old.tiebreakerMonitor
             // The quorum's common features are negotiated in an election.
-            || release != old.release
+            || encodingLevel != old.encodingLevel
     }
 }

@@ -87,7 +87,7 @@ import Testing
     private func check(_ new: MonMap, after old: MonMap, _ hosts: [Host]) {
         let installed = hosts.compactMap(\.installed)
         let expected = Self.raisedByCephMon(old, installed.map { ($0.release, Self.features(of: $0)) })
-        let place = Comment(rawValue: "\(hosts) at \(old.release)")
+        let place = Comment(rawValue: "\(hosts) at \(old.encodingLevel)")
         #expect(installed.allSatisfy { Self.canOpen(new, $0) }, place)
         if installed.count == hosts.count || hosts.contains(where: \.runsCephMon) {
             #expect(
