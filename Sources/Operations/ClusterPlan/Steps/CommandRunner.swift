@@ -104,16 +104,18 @@ struct CommandRunner {
         } catch let error as CommandError {
             let cause = try deciding ?? missing.excusing(error, of: arguments, input: input) ?? unapplied
             guard let cause else { throw error }
-            return (unappliedStep(command, arguments, Self.message(dependingOn: cause, error)), nil)
+            // With the missing input, this step could show a risk, which a comment must not hide.
+            let step = unappliedStep(
+                command, arguments, Self.message(dependingOn: cause, error), canBeSkipped: false)
+            return (step, nil)
         }
     }
 
     private mutating func unappliedStep(
-        _ command: PlannedCommand, _ arguments: CommandArguments?, _ message: String
-    )
-        -> PlanStep
-    {
-        let step = PlanStep(command, .notJudged, message, arguments: arguments)
+        _ command: PlannedCommand, _ arguments: CommandArguments?, _ message: String,
+        canBeSkipped: Bool = true
+    ) -> PlanStep {
+        let step = PlanStep(command, .notJudged, message, arguments: arguments, canBeSkipped: canBeSkipped)
         unapplied = unapplied ?? step.title
         return step
     }
@@ -151,7 +153,9 @@ struct CommandRunner {
         if arguments.prefix == "osd down" {
             notes.append("Not modelled: a running OSD boots again after 'osd down'.")
         }
-        var step = PlanStep(command, .accepted, reply.status, arguments: arguments)
+        // A rotation names the monitors outside the quorum, and the sandbox runs only one.
+        let status = arguments.prefix == "auth rotate" ? "" : reply.status
+        var step = PlanStep(command, .accepted, status, arguments: arguments)
         step.coverage = try Coverage(of: arguments)
         if step.coverage == .notJudged, command.isAcknowledged { step.coverage = nil }
         step.changedNothing = arguments.prefix.hasPrefix("osd ") && sandbox.osdMap.epoch == epoch

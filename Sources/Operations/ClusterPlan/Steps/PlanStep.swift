@@ -44,18 +44,22 @@ struct PlanStep: Sendable {
     /// Nil for a step that needs no checks of its own.
     var coverage: Coverage?
 
-    /// - Parameter arguments: the typed arguments, if the command is one whose secrets are known.
+    /// - Parameters:
+    ///   - arguments: the typed arguments, if the command is one whose secrets are known.
+    ///   - canBeSkipped: whether a `# plan:` comment may stand in for a step that was not judged.
     init(
         _ planned: PlannedCommand, _ verdict: Verdict, _ message: String = "",
-        arguments: CommandArguments? = nil
+        arguments: CommandArguments? = nil, canBeSkipped: Bool = true
     ) {
         let masked = MaskedCommand(planned, arguments)
         command = masked.text
         line = planned.line
         let isForeign = verdict.isUnknown || message.contains("no valid command found")
-        (self.verdict, self.message) =
+        let isDescribed =
             isForeign && planned.isDescribedByEvent || verdict.isUnknown && planned.isAcknowledged
-            ? (.skipped, "") : (verdict, masked.masking(message))
+        let isSkipped = canBeSkipped && isDescribed
+        self.verdict = isSkipped ? .skipped : verdict
+        self.message = isSkipped ? "" : masked.masking(message)
         if self.verdict.isUnknown { coverage = .notJudged }
     }
 
