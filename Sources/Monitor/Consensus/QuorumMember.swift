@@ -297,7 +297,7 @@ package final class QuorumMember {
         return false
     }
 
-    func replaceMap(_ map: MonMap) {
+    package func replaceMap(_ map: MonMap) {
         ownEntry.noteMove(to: map)
         let old = monmap
         monmap = map

@@ -147,6 +147,9 @@ package final class Monitor {
     /// Reads Paxos and all services again after the store was replaced.
     func reload() {
         do {
+            if let first = try monmap.forRebuiltStore(environment.store, installed: installedVersion) {
+                member.replaceMap(first)
+            }
             try loadMaps()
             manager.mapChanged()
         } catch {

@@ -100,6 +100,7 @@ import Testing
         try host.monitor("--extract-monmap", file.path)
         var map = try MonMap.decode(from: .init(bytes: Data(contentsOf: file)))
         map.persistentFeatures = []
+        map.created = UTime(seconds: 1)
         map.minMonRelease = .pacific
         map.ciphers = ciphers
         try Data(CephEncoder.encode(map, level: .reef).readableBytesView).write(to: file)
@@ -113,6 +114,14 @@ import Testing
         #expect(try injectMonMap(with: CipherSettings()).contains("the cluster keeps its own"))
         #expect(try host.dumpMonMap().contains("auth_allowed_ciphers aes256k\n"))
         #expect(try host.dumpMonMap().contains("min_mon_release 20"))
+    }
+
+    @Test func `an injected monmap keeps the cluster's time of creation`() throws {
+        try host.monitor("--generate-keyring", harness.keyring)
+        try host.monitor("--mkfs")
+        let created = try #require(try host.dumpMonMap().firstMatch(of: /created .*/)).output
+        _ = try injectMonMap(with: .strict)
+        #expect(try host.dumpMonMap().contains(created))
     }
 
     @Test func `an injected monmap that locks keys out gets a warning`() throws {

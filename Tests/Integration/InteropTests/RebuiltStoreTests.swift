@@ -95,6 +95,24 @@ import Testing
         #expect(try cluster.host.dumpMonMap().contains("auth_allowed_ciphers aes, aes256k\n"))
     }
 
+    @Test func `a new monitor that copies a rebuilt store leads it at the store's release`() throws {
+        let cluster = try Cluster(of: "small-reef", keysOf: "reef")
+        let host = cluster.host
+        let own = try #require(
+            try String(contentsOfFile: host.harness.configuration, encoding: .utf8).firstMatch(
+                of: /127[.0-9:]+/))
+        let addresses = "v2:\(own.output),v2:127.0.0.2:\(try CephMonitor.freePort())"
+        try cluster.rebuild("-m", addresses)
+        try FileManager.default.moveItem(atPath: cluster.store, toPath: "\(host.directory)/mon.b")
+        try host.monitor("--mkfs", "--mon-host=\(addresses)", "--public-addrv=v2:\(own.output)")
+        let peer = try host.harness.start(
+            [OwnCluster.executable], id: "b", environment: ["PATH": host.directory])
+        defer { peer.end() }
+        let map = try host.dumpMonMap()
+        #expect(map.contains("(reef)"))
+        #expect(!map.contains("aes256k"))
+    }
+
     @Test func `no monitor starts on a store that was rebuilt without the cluster's fsid`() throws {
         let cluster = try Cluster(of: "small-tentacle", keysOf: "tentacle")
         try cluster.rebuild()

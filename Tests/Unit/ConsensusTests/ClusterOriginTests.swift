@@ -64,6 +64,18 @@ import Testing
         #expect(replica.lines.count { $0.hasPrefix("keeping this store, and not joining: mon.a") } == 1)
     }
 
+    @Test
+    func `a monitor that a recovery has left out exits with its store, instead of forming a stale quorum`()
+        throws
+    {
+        let replica = try started()
+        var recovered = Self.map(founded: 200, epoch: 1005)
+        recovered.remove("c")
+        reply(to: replica, with: recovered, log: 100_000...100_009)
+        #expect(replica.member.state == .shutdown)
+        #expect(replica.writes.isEmpty)
+    }
+
     @Test(arguments: [2...9, 2...12, 2...90, 2...5] as [ClosedRange<UInt64>], [4, 5, 6] as [UInt32])
     func `a peer with other Paxos values gives neither its monmap nor its store, and gets no election`(
         peerLog: ClosedRange<UInt64>, epoch: UInt32

@@ -44,6 +44,15 @@ final class ClusterOrigin: MemberComponent {
         return .undecided
     }
 
+    /// Whether a running cluster has a newer monmap without this monitor. A recovery leaves such a map, and may leave no proof
+    /// of the common history. The former members must not form a quorum beside it.
+    func isRetired(by reply: MMonProbe) -> Bool {
+        guard monmap.epoch > 0, !reply.quorum.isEmpty, let map = differingMap(in: reply.monMap) else {
+            return false
+        }
+        return member.hasEverJoined && map.epoch > monmap.epoch && !map.contains(member.name)
+    }
+
     /// Whether the sender of an election message is known to belong to this cluster.
     func admits(_ message: MMonElection) -> Bool {
         guard let map = differingMap(in: message.monMap) else { return true }

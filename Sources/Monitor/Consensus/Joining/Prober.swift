@@ -276,6 +276,12 @@ package final class Prober: MemberComponent {
 
     private func handleProbeReply(_ message: MMonProbe, _ session: MonitorPeer) {
         let relation = member.origin.relation(to: message, from: session)
+        if relation != .same, member.origin.isRetired(by: message) {
+            return member.end(
+                asRemoved:
+                    "mon.\(message.name) is in a quorum whose newer monmap lacks this monitor; keeping this store, and exiting"
+            )
+        }
         guard relation != .foreign else { return recordSecondCluster(message.name, at: session.addresses) }
         record(message.quorum.isEmpty ? .noQuorum : .inQuorum, at: session.addresses)
         guard relation == .same else { return }

@@ -119,7 +119,7 @@ extension Monitor {
 
     /// Updates the monitor's state after its monmap has changed.
     func mapChanged(from old: MonMap) {
-        if monmap.release != old.release || monmap.hasCiphers != old.hasCiphers { releaseChanged() }
+        if release != options.release || monmap.hasCiphers != old.hasCiphers { releaseChanged() }
         ReleaseChoice(monitor: self).noteRise(from: old)
         // The map may come from a peer's probe reply, without a commit.
         services.auth.ciphersChanged()

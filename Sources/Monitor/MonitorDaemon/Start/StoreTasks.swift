@@ -288,6 +288,8 @@ enum StoreTasks {
         // An unreadable map is a reason to inject one.
         if hasData || map.release == nil, let old = try? configuration.monMapAtStart(on: store) {
             map.keepCiphers(of: old)
+            // This time tells the cluster from a second one with its fsid, and monmaptool writes another on each host.
+            if hasData { map.created = old.created }
             // The store's records have the encodings of the old map's release, which an older monmaptool does not know.
             map.minMonRelease = max(map.minMonRelease, old.minMonRelease)
             map.persistentFeatures.formUnion(old.persistentFeatures)

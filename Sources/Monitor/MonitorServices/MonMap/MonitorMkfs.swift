@@ -54,6 +54,20 @@ extension MonMap {
         }
     }
 
+    /// This map from `--mkfs`, with the release and the ciphers of a rebuilt store that the monitor has copied. The monitor may
+    /// lead the first quorum, and must not commit the defaults of a new cluster then.
+    /// - Returns: nil if this map is the cluster's own, or the store has no OSD maps.
+    package func forRebuiltStore(_ store: any KeyValueReader, installed: ProgramVersion?) throws -> MonMap? {
+        guard epoch == 0, persistentFeatures.isEmpty,
+            try store.version(.lastCommitted(StorePrefix.monMap)) == nil
+        else { return nil }
+        var facts = try ClusterFacts(in: store)
+        facts.installed = installed?.numbers
+        var members = self
+        members.ciphers = CipherSettings()
+        return facts.osdRelease == nil ? nil : FirstMonMap(members, facts: facts).map
+    }
+
     /// Reads a store's monmap, which overrides the configuration (`obtain_monmap`).
     /// - Throws: ``MonitorStartError`` if the store's monmap is missing or corrupt.
     package static func stored(in store: any KeyValueReader) throws -> MonMap {
