@@ -102,7 +102,8 @@ import Testing
             try String(contentsOfFile: host.harness.configuration, encoding: .utf8).firstMatch(
                 of: /127[.0-9:]+/))
         let addresses = "v2:\(own.output),v2:127.0.0.2:\(try CephMonitor.freePort())"
-        try cluster.rebuild("-m", addresses)
+        let rebuilt = try cluster.rebuild("-m", addresses)
+        try #require(rebuilt.status == 0, "\(rebuilt.errorText)")
         try FileManager.default.moveItem(atPath: cluster.store, toPath: "\(host.directory)/mon.b")
         try host.monitor("--mkfs", "--mon-host=\(addresses)", "--public-addrv=v2:\(own.output)")
         let peer = try host.harness.start(

@@ -56,16 +56,12 @@ extension MonMap {
 
     /// This map from `--mkfs`, with the release and the ciphers of a rebuilt store that the monitor has copied. The monitor may
     /// lead the first quorum, and must not commit the defaults of a new cluster then.
-    /// - Returns: nil if this map is the cluster's own, or the store has no OSD maps.
+    /// - Returns: nil if a monmap has been committed, or the store has no OSD maps.
     package func forRebuiltStore(_ store: any KeyValueReader, installed: ProgramVersion?) throws -> MonMap? {
-        guard epoch == 0, persistentFeatures.isEmpty,
-            try store.version(.lastCommitted(StorePrefix.monMap)) == nil
+        guard epoch == 0, try store.version(.lastCommitted(StorePrefix.monMap)) == nil,
+            try store.version(.lastCommitted(StorePrefix.osdMap)) != nil
         else { return nil }
-        var facts = try ClusterFacts(in: store)
-        facts.installed = installed?.numbers
-        var members = self
-        members.ciphers = CipherSettings()
-        return facts.osdRelease == nil ? nil : FirstMonMap(members, facts: facts).map
+        return try resolved(in: store, installed: installed?.numbers)
     }
 
     /// Reads a store's monmap, which overrides the configuration (`obtain_monmap`).
