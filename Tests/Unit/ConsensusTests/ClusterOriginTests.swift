@@ -96,6 +96,18 @@ import Testing
         expectRefusal(by: replica, keeping: own)
     }
 
+    @Test func `a history that was once proven common needs no overlapping log again`() throws {
+        let record = StoreKey(StoreKey.joined.prefix, "same_history_200_0")
+        let first = try started()
+        reply(to: first, with: newer, log: 2...12)
+        provide(log(3...12), upTo: 12, to: first)
+        #expect(try first.member.environment.store.value(of: record) != nil)
+
+        let restarted = try started(marks: [.joined, record])
+        reply(to: restarted, with: newer, log: 500...600)
+        #expect(restarted.member.monmap == newer)
+    }
+
     @Test func `an injected monmap is adopted once the logs have proven equal`() throws {
         let replica = try started()
         reply(to: replica, with: newer, log: 2...12)

@@ -33,11 +33,13 @@ final class ClusterOrigin: MemberComponent {
         let ownLog = (first: paxos.firstCommitted, last: paxos.lastCommitted)
         if monmap.epoch == 0, map.epoch > 0 { return Self.relation(of: peerLog, toRebuilt: ownLog) }
         if map.epoch == 0, monmap.epoch > 0 { return Self.relation(of: ownLog, toRebuilt: peerLog) }
-        guard hasOtherFounding(map), comparison.verdicts[map.created] != .sameHistory else { return .same }
+        guard hasOtherFounding(map), comparison.verdict(founded: map.created) != .sameHistory else {
+            return .same
+        }
         // An empty peer only repeats the monmap of a third monitor.
         guard peerLog.last > 0 else { return .undecided }
         if mayCopyAnyCluster { return .same }
-        if comparison.verdicts[map.created] == .otherHistory { return .foreign }
+        if comparison.verdict(founded: map.created) == .otherHistory { return .foreign }
         let start = max(ownLog.first, peerLog.first)
         guard start < min(ownLog.last, peerLog.last) else { return .foreign }
         comparison.start(with: peer.addresses, founded: map.created, after: start)
@@ -58,7 +60,7 @@ final class ClusterOrigin: MemberComponent {
         guard let map = differingMap(in: message.monMap) else { return true }
         // Only a probe reply shows whether a peer continues a rebuilt store.
         if monmap.epoch == 0 { return map.epoch == 0 || paxos.lastCommitted == 0 }
-        return !hasOtherFounding(map) || comparison.verdicts[map.created] == .sameHistory
+        return !hasOtherFounding(map) || comparison.verdict(founded: map.created) == .sameHistory
     }
 
     /// Switches to the monmap of a store that was copied from another cluster, even if that map has a lower epoch.

@@ -5,7 +5,7 @@ import MonitorStore
 
 /// Finds out whether a peer has committed the same Paxos values as this monitor.
 ///
-/// It requests the first chunk of a recent sync, which Ceph's monitors also serve without a quorum, and writes nothing.
+/// It requests the first chunk of a recent sync, which Ceph's monitors also serve without a quorum, and applies none of it.
 final class LogComparison: MemberComponent {
     enum Verdict {
         case sameHistory
@@ -21,11 +21,31 @@ final class LogComparison: MemberComponent {
 
     unowned let member: QuorumMember
     /// The results, by the `created` time of the peer's monmap.
-    private(set) var verdicts: [UTime: Verdict] = [:]
+    private var verdicts: [UTime: Verdict] = [:]
     /// Only one request is open at a time, so no sync from its peer can begin before the reply.
     private var request: Request?
 
     init(member: QuorumMember) { self.member = member }
+
+    /// The result for the peers whose monmap has this time; nil if no comparison has decided.
+    func verdict(founded: UTime) -> Verdict? {
+        if let verdict = verdicts[founded] { return verdict }
+        let isRecorded = (try? environment.store.value(of: Self.record(of: founded))) != nil
+        return isRecorded ? .sameHistory : nil
+    }
+
+    /// The local key that records a common history. After a long absence, the logs no longer overlap to prove it again.
+    private static func record(of founded: UTime) -> StoreKey {
+        StoreKey(StoreKey.joined.prefix, "same_history_\(founded.seconds)_\(founded.nanoseconds)")
+    }
+
+    private func note(_ verdict: Verdict?, founded: UTime) {
+        verdicts[founded] = verdict
+        guard verdict == .sameHistory else { return }
+        var transaction = StoreTransaction()
+        transaction.put(Self.record(of: founded), version: 1)
+        member.writeOutsidePaxos(transaction)
+    }
 
     /// Requests the values after `version`, unless an earlier request may still be answered.
     func start(with peer: EntityAddressVector, founded: UTime, after version: UInt64) {
@@ -49,7 +69,7 @@ final class LogComparison: MemberComponent {
         case .chunk, .lastChunk:
             guard message.cookie == open.cookie else { break }
             request = nil
-            verdicts[open.founded] = try? verdict(on: message)
+            note(try? verdict(on: message), founded: open.founded)
         }
         return true
     }
