@@ -101,7 +101,8 @@ import Testing
         let own = try #require(
             try String(contentsOfFile: host.harness.configuration, encoding: .utf8).firstMatch(
                 of: /127[.0-9:]+/))
-        let addresses = "v2:\(own.output),v2:127.0.0.2:\(try CephMonitor.freePort())"
+        // Ranks are ordered by port first, so both monitors use the same one.
+        let addresses = "v2:\(own.output),v2:\(own.output.replacing("127.0.0.1", with: "127.0.0.2"))"
         let rebuilt = try cluster.rebuild("-m", addresses)
         try #require(rebuilt.status == 0, "\(rebuilt.errorText)")
         try FileManager.default.moveItem(atPath: cluster.store, toPath: "\(host.directory)/mon.b")
