@@ -29,22 +29,10 @@ extension MonMap {
             for (name, auth) in keyring.keys { facts.keys.keys[name] = auth }
         }
         facts.installed = installed()
-        guard facts.osdRelease != nil, persistentFeatures.isEmpty else {
-            return FirstMonMap(self, facts: facts).map
-        }
-        return try resolved(forRebuilt: store, facts)
-    }
-
-    /// Resolves a map that a tool has made, in a store that has OSD maps.
-    private func resolved(forRebuilt store: some KeyValueReader, _ facts: ClusterFacts) throws -> MonMap {
-        var given = self
-        // `--mkfs` writes this key, and `rebuild` does not. The monitor has copied the store then, and the ciphers in its
-        // own map are only those of a new cluster.
-        if try store.value(of: .featureSet) != nil { given.ciphers = CipherSettings() }
-        var map = FirstMonMap(given, facts: facts).map
+        var map = FirstMonMap(self, facts: facts).map
         // Nobody consents to a start, so it enforces the ciphers of a rebuilt store, as the ceph-mon of that tool would.
-        if given.hasCiphers, facts.installed?.hasAES256K != false {
-            map.ciphers = given.ciphers
+        if facts.osdRelease != nil, hasCiphers, facts.installed?.hasAES256K != false {
+            map.ciphers = ciphers
             map.minMonRelease = max(map.minMonRelease, .squid)
         }
         return map

@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import MonitorStore
 
 /// Edits a new cluster's monmap (epoch 0) until the first quorum commits it.
 struct InitialMembers: MemberComponent {
@@ -41,6 +42,24 @@ struct InitialMembers: MemberComponent {
         member.prober.removeExtraPeer(ownAddresses)
         environment.log(1, .mon, "mon_initial_members: the initial monmap is \(map.summary)")
         member.replaceMap(map)
+    }
+
+    /// Takes the release, the features and the ciphers of the first monmap of a rebuilt store that this monitor is about to
+    /// copy. The monitor may lead the first quorum, and must not commit the defaults of its own `--mkfs` then.
+    func adoptSettings(of reply: MMonProbe) {
+        guard monmap.epoch == 0, let provided = try? CephDecoder.decode(MonMap.self, from: reply.monMap),
+            provided.epoch == 0
+        else { return }
+        var map = monmap
+        map.minMonRelease = provided.minMonRelease
+        map.persistentFeatures = provided.persistentFeatures
+        map.ciphers = provided.ciphers
+        guard map != monmap else { return }
+        member.replaceMap(map)
+        // A sync does not copy this key, and the monitor may restart before the first quorum.
+        var transaction = StoreTransaction()
+        transaction.put(.initialMonMap, member.encodedMonMap)
+        member.writeOutsidePaxos(transaction)
     }
 
     /// Replaces a placeholder name or address in the initial monmap with the real one from a probe or probe

@@ -308,6 +308,7 @@ package final class Prober: MemberComponent {
             if paxos.lastCommitted < message.paxosFirstVersion {
                 // A full sync erases the store, and a slow disk might never complete the copy.
                 guard !member.isAwayForSlowDisk else { return }
+                initialMembers.adoptSettings(of: message)
                 return sync.start(from: session.addresses, full: true)
             }
             if paxos.lastCommitted &+ sync.joinDrift < message.paxosLastVersion {

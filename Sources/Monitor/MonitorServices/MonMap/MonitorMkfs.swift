@@ -54,8 +54,7 @@ extension MonMap {
         }
     }
 
-    /// This map from `--mkfs`, with the release and the ciphers of a rebuilt store that the monitor has copied. The monitor may
-    /// lead the first quorum, and must not commit the defaults of a new cluster then.
+    /// This first monmap, resolved for a rebuilt store that the monitor has just copied. The map of a ceph-mon names no release.
     /// - Returns: nil if a monmap has been committed, or the store has no OSD maps.
     package func forRebuiltStore(_ store: any KeyValueReader, installed: ProgramVersion?) throws -> MonMap? {
         guard epoch == 0, try store.version(.lastCommitted(StorePrefix.monMap)) == nil,
