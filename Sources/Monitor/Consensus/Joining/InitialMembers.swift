@@ -47,10 +47,13 @@ struct InitialMembers: MemberComponent {
     /// Takes the release, the features and the ciphers of the first monmap of a rebuilt store that this monitor is about to
     /// copy. The monitor may lead the first quorum, and must not commit the defaults of its own `--mkfs` then.
     func adoptSettings(of reply: MMonProbe) {
-        guard monmap.epoch == 0, let provided = try? CephDecoder.decode(MonMap.self, from: reply.monMap),
-            provided.epoch == 0
+        guard monmap.epoch == 0, let provided = try? CephDecoder.decode(MonMap.self, from: reply.monMap)
         else { return }
-        var map = monmap
+        // Ceph's `rebuild --monmap` keeps the epoch of the file. Its log is one version, far from the start.
+        let hasLogOfRebuild = reply.paxosFirstVersion > 2 && reply.paxosFirstVersion == reply.paxosLastVersion
+        guard provided.epoch == 0 || hasLogOfRebuild else { return }
+        // Monitors elect only with the same epoch.
+        var map = provided.epoch == 0 ? monmap : provided
         map.minMonRelease = provided.minMonRelease
         map.persistentFeatures = provided.persistentFeatures
         map.ciphers = provided.ciphers
