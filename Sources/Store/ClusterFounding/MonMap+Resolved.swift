@@ -13,10 +13,9 @@ extension MonMap {
         in store: some KeyValueReader, installed: @autoclosure () -> [Int]? = nil,
         keyring: KeyRing = KeyRing()
     ) throws -> MonMap {
-        let isFirst =
-            try epoch == 0
-            || (persistentFeatures.isEmpty && store.value(of: .lastCommitted(StorePrefix.monMap)) == nil)
-        guard isFirst else { return release == nil ? try withRelease(ofOSDMapIn: store) : self }
+        guard try epoch == 0 || store.awaitsFirstQuorumAfterRebuild() else {
+            return release == nil ? try withRelease(ofOSDMapIn: store) : self
+        }
         var facts = try ClusterFacts(in: store)
         if let own = facts.fsid, own != fsid {
             throw ConfigurationError(
@@ -30,6 +29,8 @@ extension MonMap {
         }
         facts.installed = installed()
         var map = FirstMonMap(self, facts: facts).map
+        // Ceph's `rebuild --monmap` keeps the file's epoch, although the first quorum begins again at 1.
+        map.epoch = 0
         // Nobody consents to a start, so it enforces the ciphers of a rebuilt store, as the ceph-mon of that tool would.
         if facts.osdRelease != nil, hasCiphers, facts.installed?.hasAES256K != false {
             map.ciphers = ciphers
@@ -46,5 +47,15 @@ extension MonMap {
         var map = self
         map.minMonRelease = required
         return map
+    }
+}
+
+extension KeyValueReader {
+    /// Whether `rebuild` has made this store, or the one that it was copied from, and no quorum has committed a monmap yet.
+    package func awaitsFirstQuorumAfterRebuild() throws -> Bool {
+        let absent = [StoreKey.joined, .inSync, .lastCommitted(StorePrefix.monMap)]
+        let present = [StoreKey.initialMonMap, .lastCommitted(StorePrefix.osdMap)]
+        return try absent.allSatisfy { try value(of: $0) == nil }
+            && present.allSatisfy { try value(of: $0) != nil }
     }
 }

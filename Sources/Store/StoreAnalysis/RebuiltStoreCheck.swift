@@ -7,10 +7,9 @@ import MonitorStore
 extension KeyValueReader {
     /// The first monmap of a store that `rebuild` has made, and on which no monitor has formed a quorum; nil for any other store.
     func monMapOfRebuild() throws -> MonMap? {
-        guard try value(of: .joined) == nil, try value(of: .lastCommitted(StorePrefix.monMap)) == nil,
-            try value(of: .lastCommitted(StorePrefix.osdMap)) != nil,
-            let value = try value(of: .initialMonMap)
-        else { return nil }
+        guard try awaitsFirstQuorumAfterRebuild(), let value = try value(of: .initialMonMap) else {
+            return nil
+        }
         return try? MonMap.decode(from: value)
     }
 }

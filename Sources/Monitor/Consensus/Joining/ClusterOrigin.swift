@@ -20,6 +20,8 @@ final class ClusterOrigin: MemberComponent {
 
     unowned let member: QuorumMember
     let comparison: LogComparison
+    /// The time in the monmap of a peer that has this monitor's rebuilt store, or continues it.
+    private var continuesRebuild: UTime?
 
     init(member: QuorumMember) {
         self.member = member
@@ -31,7 +33,11 @@ final class ClusterOrigin: MemberComponent {
         guard let map = differingMap(in: reply.monMap) else { return .same }
         let peerLog = (first: reply.paxosFirstVersion, last: reply.paxosLastVersion)
         let ownLog = (first: paxos.firstCommitted, last: paxos.lastCommitted)
-        if monmap.epoch == 0, map.epoch > 0 { return Self.relation(of: peerLog, toRebuilt: ownLog) }
+        if monmap.epoch == 0, map.epoch > 0 {
+            let relation = Self.relation(of: peerLog, toRebuilt: ownLog)
+            if relation == .same, ownLog.last > 0 { continuesRebuild = map.created }
+            return relation
+        }
         if map.epoch == 0, monmap.epoch > 0 { return Self.relation(of: ownLog, toRebuilt: peerLog) }
         guard hasOtherFounding(map), comparison.verdict(founded: map.created) != .sameHistory else {
             return .same
@@ -59,7 +65,9 @@ final class ClusterOrigin: MemberComponent {
     func admits(_ message: MMonElection) -> Bool {
         guard let map = differingMap(in: message.monMap) else { return true }
         // Only a probe reply shows whether a peer continues a rebuilt store.
-        if monmap.epoch == 0 { return map.epoch == 0 || paxos.lastCommitted == 0 }
+        if monmap.epoch == 0 {
+            return map.epoch == 0 || paxos.lastCommitted == 0 || map.created == continuesRebuild
+        }
         return !hasOtherFounding(map) || comparison.verdict(founded: map.created) == .sameHistory
     }
 

@@ -51,9 +51,8 @@ struct InitialMembers: MemberComponent {
         else { return }
         // Ceph's `rebuild --monmap` keeps the epoch of the file. Its log is one version, far from the start.
         let hasLogOfRebuild = reply.paxosFirstVersion > 2 && reply.paxosFirstVersion == reply.paxosLastVersion
-        guard provided.epoch == 0 || hasLogOfRebuild else { return }
-        // Monitors elect only with the same epoch.
-        var map = provided.epoch == 0 ? monmap : provided
+        guard provided.epoch == 0 || (hasLogOfRebuild && !reply.hasEverJoined) else { return }
+        var map = monmap
         map.minMonRelease = provided.minMonRelease
         map.persistentFeatures = provided.persistentFeatures
         map.ciphers = provided.ciphers

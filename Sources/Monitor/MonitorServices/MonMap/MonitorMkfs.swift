@@ -57,9 +57,7 @@ extension MonMap {
     /// This first monmap, resolved for a rebuilt store that the monitor has just copied. The map of a ceph-mon names no release.
     /// - Returns: nil if a monmap has been committed, or the store has no OSD maps.
     package func forRebuiltStore(_ store: any KeyValueReader, installed: ProgramVersion?) throws -> MonMap? {
-        guard try store.version(.lastCommitted(StorePrefix.monMap)) == nil,
-            try store.version(.lastCommitted(StorePrefix.osdMap)) != nil
-        else { return nil }
+        guard try store.awaitsFirstQuorumAfterRebuild() else { return nil }
         return try resolved(in: store, installed: installed?.numbers)
     }
 
