@@ -95,11 +95,11 @@ import Testing
         #expect(leader.clusterLog.count { $0.message.hasPrefix("the clock of mon.1") } == 2)
     }
 
-    @Test func `a new cluster that enforces no ciphers stores none that forbid its keys`() throws {
+    @Test func `a first quorum at 19.2 keeps the ciphers of its first monmap`() throws {
         var map = try TestEnvironment.newCluster(release: .squid).0.monmap
         map.ciphers = .strict
         let environment = TestEnvironment()
         try environment.memory.apply(MonitorMkfs(monmap: map, keyring: nil).transaction)
-        #expect(try TestEnvironment.start(environment).monmap.ciphers.allowed.contains(.aes))
+        #expect(try TestEnvironment.start(environment).monmap.ciphers.allowed == [.aes256k])
     }
 }
