@@ -1,33 +1,28 @@
 import CephCluster
 import CephEncoding
 
-/// The first monmap of a store, from `--mkfs` or from a recovery. This is the only place that chooses a release and ciphers
-/// for a cluster that has no monmap of its own.
+/// The first monmap of a store, from `--mkfs` or from a recovery, with the release and the ciphers that the known facts call for.
 package struct FirstMonMap {
-    /// The fact that has chosen the release.
+    /// The fact that has chosen the release of a new cluster.
     package enum Cause {
-        case requested, installed, givenMap, osdMap
-        /// Nothing asks for less than the newest release.
-        case none
+        case requested, installed, givenMap
     }
 
     package private(set) var map: MonMap
-    package let cause: Cause
+    /// Nil for a recovered cluster, and if nothing asks for less than the newest release.
+    package private(set) var cause: Cause?
 
     /// - Parameter given: the members, with any release and ciphers that a tool has written.
     package init(_ given: MonMap, facts: ClusterFacts) {
         map = given
         let hasAES256K: Bool
         if let osdRelease = facts.osdRelease {
-            cause = given.isFromQuorum ? .givenMap : .osdMap
-            // The settings in a map from `ceph mon getmap` are the cluster's own, whereas a tool only writes its defaults.
-            if given.isFromQuorum {
-                map.minMonRelease = max(given.minMonRelease, osdRelease)
-                return
-            }
             // A release cannot be lowered again, so this is the lowest one that the facts allow. The first quorum then raises
             // it to the installed Ceph, as after an upgrade.
-            map.minMonRelease = max(osdRelease, facts.hasSecureKey ? .squid : .unknown)
+            let ofQuorum = given.persistentFeatures.isEmpty ? .unknown : given.minMonRelease
+            map.minMonRelease = max(osdRelease, ofQuorum, facts.hasSecureKey ? .squid : .unknown)
+            // The ciphers in a map from `ceph mon getmap` are the cluster's own, whereas a tool only writes its defaults.
+            if given.requiredFeatures.contains(.cephxAES256K) { return }
             hasAES256K = Self.hadAES256K(map, facts)
         } else {
             (map.minMonRelease, cause) = Self.releaseOfNewCluster(given, facts)
@@ -46,7 +41,7 @@ package struct FirstMonMap {
 
     /// A Ceph that cannot read the cluster's keys cannot be part of the cluster, and therefore requires nothing. Tools write
     /// their own release into a monmap, so the installed daemons come first.
-    private static func releaseOfNewCluster(_ given: MonMap, _ facts: ClusterFacts) -> (CephRelease, Cause) {
+    private static func releaseOfNewCluster(_ given: MonMap, _ facts: ClusterFacts) -> (CephRelease, Cause?) {
         if let requested = facts.requested { return (requested, .requested) }
         if let installed = facts.installed, installed.hasAES256K || !facts.hasSecureKey {
             return (min(max(installed.release, .pacific), .newest), .installed)
@@ -54,7 +49,7 @@ package struct FirstMonMap {
         if let release = given.release, release >= .tentacle || !facts.hasSecureKey {
             return (min(release, .newest), .givenMap)
         }
-        return (.newest, .none)
+        return (.newest, nil)
     }
 
     /// Whether a new cluster's version of Ceph has the cipher. Most installations of 19.2 do not.
@@ -80,11 +75,6 @@ package struct FirstMonMap {
         }
         return settings.allowing(facts.keys.keys.values.map(\.key))
     }
-}
-
-extension MonMap {
-    /// Whether a quorum has committed this map. A tool sets no features, unless the operator asks for them.
-    fileprivate var isFromQuorum: Bool { !persistentFeatures.isEmpty }
 }
 
 /// The numbers of a version of Ceph.

@@ -62,6 +62,15 @@ import Testing
         #expect(!first(.tentacle, osd: .aes, given: mapOfTool, installed: [20, 2, 3]).hasCiphers)
     }
 
+    @Test func `a map with features but without ciphers does not bring the weak cipher back`() {
+        var old = MonMap()
+        old.minMonRelease = .pacific
+        old.persistentFeatures = .supported(by: .reef)
+        let map = first(.tentacle, osd: .aes256k, admin: .aes256k, given: old)
+        #expect(map.release == .tentacle)
+        #expect(map.ciphers == .strict)
+    }
+
     @Test func `the cluster's own map keeps its ciphers, whatever the keys are`() {
         var own = mapOfTool
         own.persistentFeatures = .supported(by: .tentacle)

@@ -59,7 +59,7 @@ struct NewCluster {
         case .requested: ", because --release asks for \(release)"
         case .installed: ", because Ceph \((installed.daemonVersion ?? version).short) is installed"
         case .givenMap: ", because the given monmap has release \(release)"
-        case .osdMap, .none: ""
+        case nil: ""
         }
     }
 
