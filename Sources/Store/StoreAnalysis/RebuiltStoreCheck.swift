@@ -21,7 +21,7 @@ extension StoreChecker {
     mutating func checkRebuiltStore() throws {
         // The other checks report the values that cannot be read.
         guard let map = try? reader.monMapOfRebuild()?.resolved(in: reader),
-            let keys = try? ClusterFacts(in: reader).keys.keys
+            let keys = try? ClusterFacts(in: reader).keys
         else { return }
         let ciphers =
             map.hasCiphers ? map.ciphers.allowed.map(\.description).joined(separator: " and ") : "aes"
@@ -31,11 +31,9 @@ extension StoreChecker {
                 + "newer installed Ceph, and allows \(ciphers) keys",
             fix: .advice("start each monitor (\(map.nameList)) on a copy of this store"))
 
-        let refused = keys.filter { !map.ciphers.allowed.contains($0.value.key.kind) }
-        if let (name, auth) = refused.first {
+        if let lockout = map.ciphers.lockout(of: keys) {
             list.add(
-                .warning, StorePrefix.auth,
-                "the monmap locks out \(refused.count) of \(keys.count) keys, such as the \(auth.key.kind) key of \(name)",
+                .warning, StorePrefix.auth, "the monmap \(lockout)",
                 fix: .advice("to admit them, \(Self.rebuildAgain)"))
         }
         let portless = map.monitors.first {

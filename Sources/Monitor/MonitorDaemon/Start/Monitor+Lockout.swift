@@ -1,6 +1,7 @@
 import CephAuth
 import CephCluster
 import CephEncoding
+import ClusterFounding
 import Monitor
 import MonitorServices
 
@@ -8,12 +9,10 @@ extension Monitor {
     /// Says which of the cluster's keys the monmap's ciphers refuse; nil if they admit all. An injected monmap may allow fewer
     /// key types than the cluster uses.
     var lockout: String? {
-        let keys = services.auth.keyServer?.data.secrets ?? [:]
-        let refused = keys.filter { !monmap.ciphers.allowed.contains($0.value.key.kind) }
-        guard let (name, auth) = refused.first else { return nil }
+        guard let lockout = monmap.ciphers.lockout(of: KeyRing(services.auth.keyServer?.data.secrets ?? [:]))
+        else { return nil }
         return
-            "the monmap's auth_allowed_ciphers locks out \(refused.count) of \(keys.count) keys, such as the "
-            + "\(auth.key.kind) key of \(name). To admit them, inject a map that was edited with "
+            "the monmap's auth_allowed_ciphers \(lockout). To admit them, inject a map that was edited with "
             + "'monmaptool --auth-allowed-ciphers aes,aes256k FILE'"
     }
 }

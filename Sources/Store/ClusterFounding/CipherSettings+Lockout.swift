@@ -1,0 +1,11 @@
+import CephCluster
+
+extension CipherSettings {
+    /// Says which keys these settings refuse, as in `locks out 1 of 3 keys, such as …`; nil if they admit all.
+    package func lockout(of ring: KeyRing) -> String? {
+        let refused = ring.keys.filter { !allowed.contains($0.value.key.kind) }
+        guard let (name, auth) = refused.first else { return nil }
+        return
+            "locks out \(refused.count) of \(ring.keys.count) keys, such as the \(auth.key.kind) key of \(name)"
+    }
+}
