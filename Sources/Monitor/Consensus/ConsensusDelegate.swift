@@ -18,6 +18,8 @@ package protocol ConsensusDelegate: AnyObject {
     var encodedFeatureMap: ByteBuffer { get }
     /// The ranks at each site of a stretch cluster, except the tiebreaker's site; empty in other clusters.
     var sites: [Set<Int>] { get }
+    /// The time at which the cluster's osdmap was created; zero if the member has none.
+    var osdMapCreated: UTime { get }
 
     /// Handles one input to completion.
     func turn(_ body: () -> Void)

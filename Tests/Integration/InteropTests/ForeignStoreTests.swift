@@ -76,6 +76,20 @@ struct ForeignStoreTests {
             """)
     }
 
+    @Test(.tier(.all))
+    func `former members copy a recovery from OSDs alone, instead of forming a stale quorum`() throws {
+        try expectSuccess(
+            """
+            found; mkdir maps; cp -a mon.a/{store.db,kv_backend} maps; rm -r mon.a
+            for prefix in $(monstore-tool maps list | cut -f1 | sort -u | grep -vx osdmap); do
+                monstore-tool maps rm-prefix $prefix --no-undo
+            done
+            monstore-tool mon.a rescue --osd-maps maps --keyrings keyring --members a=127.0.0.1,b=127.0.0.2,c=127.0.0.3 --yes
+            run a; within grep -q probing a.log; run b; run c; within quorum 0,1,2
+            if monctl config-key get precious; then false; fi
+            """)
+    }
+
     /// The survivor's Paxos log still begins at version 1.
     @Test(arguments: [
         ("monmap --add b=127.0.0.2 --yes", "ceph-mon", "monmap latest"),

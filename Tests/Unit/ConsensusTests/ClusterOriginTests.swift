@@ -182,6 +182,14 @@ import Testing
         #expect((replica.member.monmap == newer) == follows)
     }
 
+    @Test func `a former member follows a recovery from its OSDs that has kept its name`() throws {
+        let replica = try started()
+        replica.osdMapCreated = UTime(seconds: 101)
+        let recovered = Self.map(founded: 101, epoch: 1005)
+        reply(to: replica, with: recovered, log: 100_000...100_009)
+        #expect(replica.member.monmap == recovered)
+    }
+
     // MARK: Founding
 
     @Test(arguments: [false, true])

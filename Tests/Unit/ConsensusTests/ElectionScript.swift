@@ -215,6 +215,7 @@ final class ElectionScript: ConsensusEnvironment, ConsensusDelegate {
     // MARK: Delegate
 
     var sites: [Set<Int>] = []
+    var osdMapCreated = UTime.zero
     var releaseLimit = ReleaseLimit(of: .own)
     let ownMetadata = DaemonMetadata(["hostname": "test"])
     let encodedCommandDescriptions = ByteBuffer()

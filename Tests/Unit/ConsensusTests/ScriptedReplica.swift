@@ -262,6 +262,7 @@ final class ScriptedReplica: ConsensusEnvironment, ConsensusDelegate {
     // MARK: Delegate
 
     let sites: [Set<Int>] = []
+    var osdMapCreated = UTime.zero
     let ownMetadata = DaemonMetadata([MonitorProgram.metadataKey: "test"])
     var releaseLimit: ReleaseLimit { ReleaseLimit(of: member.program) }
     let encodedCommandDescriptions = ByteBuffer()

@@ -77,6 +77,7 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
     // MARK: Delegate
 
     var sites: [Set<Int>] { network.sites }
+    var osdMapCreated: UTime { .zero }
     let ownMetadata = DaemonMetadata([MonitorProgram.metadataKey: "test"])
     var ownLimit: ReleaseLimit?
     var releaseLimit: ReleaseLimit { ownLimit ?? ReleaseLimit(of: member.program) }

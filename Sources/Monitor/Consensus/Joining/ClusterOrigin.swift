@@ -39,9 +39,7 @@ final class ClusterOrigin: MemberComponent {
             return relation
         }
         if map.epoch == 0, monmap.epoch > 0 { return Self.relation(of: ownLog, toRebuilt: peerLog) }
-        guard hasOtherFounding(map), comparison.verdict(founded: map.created) != .sameHistory else {
-            return .same
-        }
+        if isOfThisCluster(map) { return .same }
         // An empty peer only repeats the monmap of a third monitor.
         guard peerLog.last > 0 else { return .undecided }
         if mayCopyAnyCluster { return .same }
@@ -52,7 +50,7 @@ final class ClusterOrigin: MemberComponent {
         return .undecided
     }
 
-    /// Whether a running cluster has a newer monmap without this monitor. A recovery leaves such a map, and may leave no proof
+    /// Whether a running cluster has a newer monmap without this monitor. An injection leaves such a map, and may leave no proof
     /// of the common history. The former members must not form a quorum beside it.
     func isRetired(by reply: MMonProbe) -> Bool {
         guard monmap.epoch > 0, !reply.quorum.isEmpty, let map = differingMap(in: reply.monMap) else {
@@ -68,7 +66,7 @@ final class ClusterOrigin: MemberComponent {
         if monmap.epoch == 0 {
             return map.epoch == 0 || paxos.lastCommitted == 0 || map.created == continuesRebuild
         }
-        return !hasOtherFounding(map) || comparison.verdict(founded: map.created) == .sameHistory
+        return isOfThisCluster(map)
     }
 
     /// Switches to the monmap of a store that was copied from another cluster, even if that map has a lower epoch.
@@ -92,6 +90,12 @@ final class ClusterOrigin: MemberComponent {
     /// Decodes a monmap; nil if it is this monitor's or is unreadable, which the callers' next steps handle.
     private func differingMap(in bytes: ByteBuffer) -> MonMap? {
         bytes == member.encodedMonMap ? nil : try? CephDecoder.decode(MonMap.self, from: bytes)
+    }
+
+    /// Whether a map is known to belong to this cluster. A recovery from OSDs alone gives its map the time of their osdmap.
+    private func isOfThisCluster(_ map: MonMap) -> Bool {
+        !hasOtherFounding(map) || map.created == member.delegate.osdMapCreated
+            || comparison.verdict(founded: map.created) == .sameHistory
     }
 
     /// A map of epoch 0 precedes the founding, and some very old clusters have no time.

@@ -279,7 +279,7 @@ package final class Prober: MemberComponent {
         if relation != .same, member.origin.isRetired(by: message) {
             return member.end(
                 asRemoved:
-                    "mon.\(message.name) is in a quorum whose newer monmap lacks this monitor; keeping this store, and exiting"
+                    "mon.\(message.name) is in a quorum whose newer monmap lacks this monitor; keeping this store, and exiting. To add the monitor again, give it a new data directory with --mkfs"
             )
         }
         guard relation != .foreign else { return recordSecondCluster(message.name, at: session.addresses) }

@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import CephPlacement
 import Consensus
 import MonitorServices
 import MonitorStore
@@ -10,6 +11,7 @@ extension Monitor: ConsensusDelegate {
     package var ownMetadata: DaemonMetadata { MonitorMetadataStore(monitor: self).own }
     package var releaseLimit: ReleaseLimit { ReleaseChoice(monitor: self).limit }
     package var sites: [Set<Int>] { services.osdMaps.sites.ranks }
+    package var osdMapCreated: UTime { osdMap.created }
     package var encodedFeatureMap: ByteBuffer { encoded(sessionTable.featureMap) }
 
     /// Records the request marks of a value, and returns the value's store changes without them.

@@ -249,6 +249,7 @@ package struct Rescue {
         let first = FirstMonMap(monMap, facts: facts)
         monMap = first.map
         monMap.persistentFeatures = first.features
+        // By this time, the former monitors know the recovered cluster for their own.
         monMap.created = osdMap.created
         // The cephadm module parses this time, and does not load if it is zero.
         monMap.lastChanged = osdMap.modified
