@@ -40,12 +40,13 @@ import Testing
         }
 
         /// Gives the first monmap what Ceph's tool writes: no release, and the ciphers of the tool's version.
-        func imitateCephsTool(ciphers: CipherSettings, fsid: CephUUID? = nil) throws {
+        func imitateCephsTool(ciphers: CipherSettings, fsid: CephUUID? = nil, epoch: UInt32 = 0) throws {
             let file = host.harness.directory.url.appending(path: "map")
             try host.monitor("--extract-monmap", file.path)
             var map = try MonMap.decode(from: .init(bytes: Data(contentsOf: file)))
             map.minMonRelease = .unknown
             map.ciphers = ciphers
+            map.epoch = epoch
             map.fsid = fsid ?? map.fsid
             try Data(map.encoded().readableBytesView).write(to: file)
             try #require(try tool("set", "mkfs", "monmap", "in", file.path).status == 0)
@@ -113,6 +114,14 @@ import Testing
         let map = try host.dumpMonMap()
         #expect(map.contains("(reef)"))
         #expect(!map.contains("aes256k"))
+    }
+
+    @Test func `a rebuild that has kept the epoch of its monmap starts at epoch 1`() throws {
+        let cluster = try Cluster(of: "small-reef", keysOf: "reef")
+        try cluster.rebuild()
+        try cluster.imitateCephsTool(ciphers: CipherSettings(), epoch: 3)
+        let status = try cluster.host.whileRunning { try cluster.host.monctl("mon", "stat").text }
+        #expect(status.hasPrefix("e1: "))
     }
 
     @Test func `no monitor starts on a store that was rebuilt without the cluster's fsid`() throws {

@@ -66,6 +66,10 @@ final class MissingInputTests {
         try expectNotJudged(line, on: source, naming: "not read")
     }
 
+    @Test func `a comment does not hide a step that was not applied`() throws {
+        try expectNotJudged("\(Self.removal) # plan: harmless", on: store(), naming: "mon_allow_pool_delete")
+    }
+
     @Test func `a refusal that no missing input could lift stays a refusal`() throws {
         #expect(try plan("osd crush rm h0", on: store()).verdicts == [.refused(code: -39)])
         #expect(try plan("osd crush rm h0", on: osdMapFile()).verdicts == [.refused(code: -39)])

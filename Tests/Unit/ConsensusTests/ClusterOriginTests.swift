@@ -190,6 +190,40 @@ import Testing
         #expect(replica.member.monmap == recovered)
     }
 
+    @Test
+    func `a rebuilt store takes the votes of a peer only after a probe has shown that it has the same log`()
+        throws
+    {
+        let replica = try started(Self.map(founded: 100, epoch: 0), log: 66...66, marks: [])
+        var proposal = replica.member.elector.message(.propose)
+        proposal.monMap = Self.encoded(newer)
+        #expect(!replica.member.origin.admits(proposal))
+        var answer = replica.probeReply(of: 0, log: 66...66)
+        answer.monMap = Self.encoded(newer)
+        answer.hasEverJoined = false
+        replica.receive(answer, from: 0)
+        #expect(replica.member.origin.admits(proposal))
+    }
+
+    @Test(arguments: [0, 3] as [UInt32])
+    func `a new monitor stores the settings of a rebuilt store before it copies it`(epoch: UInt32) throws {
+        var fresh = Self.map(founded: 0, epoch: 0)
+        fresh.minMonRelease = .tentacle
+        fresh.ciphers = .strict
+        var rebuilt = Self.map(founded: 200, epoch: epoch)
+        rebuilt.minMonRelease = .reef
+        let replica = try started(fresh, log: nil, marks: [])
+        var answer = replica.probeReply(of: 0, log: 66...66)
+        answer.monMap = Self.encoded(rebuilt)
+        answer.hasEverJoined = false
+        replica.receive(answer, from: 0)
+        #expect(replica.member.state == .synchronizing)
+        let stored = try MonMap.decode(from: #require(replica.memory.value(of: .initialMonMap)))
+        #expect(stored.epoch == 0)
+        #expect(stored.release == .reef)
+        #expect(!stored.hasCiphers)
+    }
+
     // MARK: Founding
 
     @Test(arguments: [false, true])
