@@ -37,6 +37,15 @@ package struct ClusterFacts {
     /// Whether any key has a cipher that only 19.2.6, 20.2.4 and later can read.
     package var hasSecureKey: Bool { keys.keys.values.contains(where: \.key.kind.isSecure) }
 
+    /// Whether the keys prove that a recovered cluster has that cipher. A client's key proves nothing, because hosts also keep
+    /// the keyrings of other clusters. The administrator's key counts only if no daemon's key is known.
+    var provesSecureCipher: Bool {
+        let daemons = keys.keys.filter { $0.key.type != .client }.map(\.value)
+        let witnesses =
+            daemons.isEmpty ? [keys.keys[AuthEntityName(.client, "admin")]].compactMap(\.self) : daemons
+        return witnesses.contains(where: \.key.kind.isSecure)
+    }
+
     /// Whether a daemon has a weak key, and may therefore know no other cipher.
     var hasWeakDaemonKey: Bool {
         keys.keys.contains { [.osd, .mds, .mgr].contains($0.key.type) && !$0.value.key.kind.isSecure }

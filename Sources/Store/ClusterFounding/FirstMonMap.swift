@@ -20,7 +20,7 @@ package struct FirstMonMap {
             // A release cannot be lowered again, so this is the lowest one that the facts allow. The first quorum then raises
             // it to the installed Ceph, as after an upgrade.
             let ofQuorum = given.persistentFeatures.isEmpty ? .unknown : given.minMonRelease
-            map.minMonRelease = max(osdRelease, ofQuorum, facts.hasSecureKey ? .squid : .unknown)
+            map.minMonRelease = max(osdRelease, ofQuorum, facts.provesSecureCipher ? .squid : .unknown)
             // The ciphers in a map from `ceph mon getmap` are the cluster's own, whereas a tool only writes its defaults.
             if given.requiredFeatures.contains(.cephxAES256K) { return }
             hasAES256K = Self.hadAES256K(map, facts)
@@ -61,7 +61,7 @@ package struct FirstMonMap {
     /// Whether a recovered cluster's version of Ceph has the cipher. Keys that are all weak are no proof of the opposite, if
     /// the tool that wrote the map had it.
     private static func hadAES256K(_ map: MonMap, _ facts: ClusterFacts) -> Bool {
-        if facts.hasSecureKey { return true }
+        if facts.provesSecureCipher { return true }
         guard map.minMonRelease >= .squid, facts.installed?.hasAES256K != false else { return false }
         return map.hasCiphers || (facts.keys.keys.isEmpty && map.minMonRelease >= .tentacle)
     }

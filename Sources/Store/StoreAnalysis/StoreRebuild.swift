@@ -46,6 +46,12 @@ package struct StoreRebuild: Sendable {
         var facts = try ClusterFacts(in: store)
         for (name, auth) in keyring?.keys ?? [:] { facts.keys.keys[name] = auth }
         var map = FirstMonMap(members, facts: facts).map
+        if let name = facts.keys.unreadable(at: map.minMonRelease).first {
+            throw Failure(
+                description:
+                    "cannot rebuild the store: \(name) has an aes256k key, which Ceph \(map.minMonRelease) cannot read; "
+                    + "remove that entry from the keyring")
+        }
         map.fsid = osdMap.fsid
         map.epoch = 0
         monMap = map

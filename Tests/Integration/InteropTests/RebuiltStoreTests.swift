@@ -133,6 +133,25 @@ import Testing
         #expect(check.text.contains(/a monitor fails to start.*rebuild the store again/))
     }
 
+    @Test func `a newer cluster's key in a keyring is refused by rebuild, and left out by rescue`() throws {
+        let cluster = try Cluster(of: "small-reef", keysOf: "reef")
+        let directory = cluster.host.directory
+        try cluster.host.monitor("--generate-keyring", "\(directory)/other", "--release", "tentacle")
+        let other = try String(contentsOfFile: "\(directory)/other", encoding: .utf8)
+        let peer = try #require(other.firstMatch(of: /\[client.admin\](?s:.*)/)).output.replacing(
+            "admin", with: "peer")
+        let path = cluster.host.harness.keyring
+        try (String(contentsOfFile: path, encoding: .utf8) + peer).write(
+            toFile: path, atomically: true, encoding: .utf8)
+        #expect(try cluster.rebuild().errorText.contains("client.peer has an aes256k key"))
+
+        let (tool, new) = (Program.built("monstore-tool"), "\(directory)/new")
+        let sources = ["--osd-maps", cluster.store, "--keyrings", path]
+        let rescue = try Program.run(tool, [new, "rescue", "--members", "a=127.0.0.1", "--yes"] + sources)
+        #expect((rescue.text + rescue.errorText).contains("client.peer: in keyrings only"))
+        #expect(try Program.run(tool, [new, "monmap"]).text.contains("min_mon_release 18"))
+    }
+
     @Test func `the names follow the order of the addresses, not that of mon_host`() throws {
         let cluster = try Cluster(of: "small-tentacle", keysOf: "tentacle")
         let map = try cluster.rebuild("-m", "10.9.0.13,10.9.0.1,10.9.0.12", "--mon-ids", "x", "y", "z")

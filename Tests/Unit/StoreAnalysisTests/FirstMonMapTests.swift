@@ -49,6 +49,12 @@ import Testing
         #expect(map.ciphers == .strict)
     }
 
+    @Test func `a client's secure key may be another cluster's, and raises no release`() {
+        let map = first(.reef, osd: .aes, admin: .aes256k)
+        #expect(map.release == .reef)
+        #expect(!map.hasCiphers)
+    }
+
     @Test func `a weak key of a client is allowed, and weakens neither tickets nor new keys`() {
         let ciphers = first(.tentacle, osd: .aes256k, admin: .aes).ciphers
         #expect(ciphers.allowed == [.aes, .aes256k])

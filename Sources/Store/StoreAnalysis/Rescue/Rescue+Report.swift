@@ -250,7 +250,7 @@ extension Rescue {
                 RescueLoss(
                     what: "\(authKeys.leftOut.map(\.description).joined(separator: ", ")): in keyrings only",
                     meaning:
-                        "they are not in the newest auth database, or their capabilities are unknown. Add those that are in use",
+                        "they are not in the newest auth database, their capabilities are unknown, or their type is too new for this cluster. Add those that are in use",
                     commands: [Self.addKeyCommand]))
         }
         return losses
@@ -342,7 +342,7 @@ extension Rescue {
             RescueLoss(
                 what: "the list of allowed client ciphers",
                 meaning:
-                    "only aes256k is allowed, like all keys that were found. If older clients have aes keys, allow those too with "
+                    "only aes256k is allowed, because no aes key was found. If older clients have aes keys, allow those too with "
                     + "'ceph mon set auth_allowed_ciphers aes,aes256k'")
         ]
     }

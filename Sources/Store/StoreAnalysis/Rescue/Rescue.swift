@@ -108,6 +108,7 @@ package struct Rescue {
         formerMonitors = (known.ranks + rivals.sorted()).filter { !new.contains($0) }
         monMap = new
         if monMapSource == nil { deduceSettings() }
+        authKeys.leaveOut(KeyRing(authKeys.state.keys).unreadable(at: release))
         monMap.lastChanged = max(monMap.lastChanged, inputs.now ?? .zero)
         lastHolders = findLastHolders()
     }

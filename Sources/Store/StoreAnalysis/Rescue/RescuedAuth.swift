@@ -90,6 +90,16 @@ package struct RescuedAuth {
         added.append(name)
     }
 
+    /// Leaves out keys from keyrings that cannot be this cluster's.
+    mutating func leaveOut(_ names: [AuthEntityName]) {
+        for name in names where added.contains(name) {
+            state.keys.secrets.removeValue(forKey: name)
+            added.removeAll { $0 == name }
+            guessed.removeAll { $0 == name }
+            leftOut.append(name)
+        }
+    }
+
     /// Gives a key without capabilities to each of the OSDs that has none.
     mutating func ensureKeys(of osds: [Int32], _ newKey: () -> CryptoKey) {
         for name in osds.map({ AuthEntityName(.osd, "\($0)") }) where !state.keys.secrets.contains(name) {

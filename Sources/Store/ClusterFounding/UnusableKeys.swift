@@ -1,4 +1,12 @@
 import CephCluster
+import CephEncoding
+
+extension KeyRing {
+    /// The entities whose keys no Ceph of this release can decode. Its monitor aborts on a store that has one.
+    package func unreadable(at release: CephRelease) -> [AuthEntityName] {
+        release >= .squid ? [] : keys.filter(\.value.key.kind.isSecure).map(\.key)
+    }
+}
 
 extension CipherSettings {
     /// Says which keys these settings refuse, as in `locks out 1 of 3 keys, such as …`; nil if they admit all.
