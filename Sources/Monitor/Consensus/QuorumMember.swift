@@ -323,6 +323,17 @@ package final class QuorumMember {
         writeOutsidePaxos(transaction)
     }
 
+    /// Undoes ``markJoined()``, with another first monmap. A sync copies neither key, and the monitor may restart before its
+    /// first quorum.
+    func beginAgain(with map: MonMap) {
+        hasEverJoined = false
+        replaceMap(map)
+        var transaction = StoreTransaction()
+        transaction.erase(.joined)
+        transaction.put(.initialMonMap, encodedMonMap)
+        writeOutsidePaxos(transaction)
+    }
+
     /// Records in the store the features that the quorum and the monmap require.
     func applyFeatures() {
         if let change = featureRequirements.raise(for: monmap, quorumFeatures: quorumState.terms.features) {

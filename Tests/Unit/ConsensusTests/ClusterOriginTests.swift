@@ -173,8 +173,8 @@ import Testing
         #expect(replica.member.monmap.epoch == 1)
     }
 
-    @Test(arguments: [(66...80, true), (2...20, true), (2...80, false)] as [(ClosedRange<UInt64>, Bool)])
-    func `a rebuilt store follows no log that has begun earlier and has passed it`(
+    @Test(arguments: [(66...80, true), (2...20, false), (2...80, false)] as [(ClosedRange<UInt64>, Bool)])
+    func `a rebuilt store takes the monmap only of a log that continues its own`(
         peerLog: ClosedRange<UInt64>, follows: Bool
     ) throws {
         let replica = try started(Self.map(founded: 100, epoch: 0), log: 66...66, marks: [])
@@ -222,6 +222,22 @@ import Testing
         #expect(stored.epoch == 0)
         #expect(stored.release == .reef)
         #expect(!stored.hasCiphers)
+    }
+
+    @Test func `a member of a young cluster becomes a new monitor when it copies a rebuilt store`() throws {
+        var young = Self.map(founded: 100, epoch: 1)
+        young.minMonRelease = .tentacle
+        var rebuilt = Self.map(founded: 200, epoch: 0)
+        rebuilt.minMonRelease = .reef
+        let replica = try started(young)
+        var answer = replica.probeReply(of: 0, log: 66...66)
+        answer.monMap = Self.encoded(rebuilt)
+        answer.hasEverJoined = false
+        replica.receive(answer, from: 0)
+        #expect(replica.member.state == .synchronizing)
+        #expect(replica.member.monmap.epoch == 0)
+        #expect(replica.member.release == .reef)
+        #expect(replica.memory.value(of: .joined) == nil)
     }
 
     // MARK: Founding

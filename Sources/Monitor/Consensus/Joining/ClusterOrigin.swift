@@ -34,6 +34,8 @@ final class ClusterOrigin: MemberComponent {
         let peerLog = (first: reply.paxosFirstVersion, last: reply.paxosLastVersion)
         let ownLog = (first: paxos.firstCommitted, last: paxos.lastCommitted)
         if monmap.epoch == 0, map.epoch > 0 {
+            // Such a peer copies this rebuilt store. Its own monmap is that of a cluster which ends with the copy.
+            if peerLog.last < ownLog.first { return .undecided }
             let relation = Self.relation(of: peerLog, toRebuilt: ownLog)
             if relation == .same, ownLog.last > 0 { continuesRebuild = map.created }
             return relation

@@ -1,7 +1,6 @@
 import CephCluster
 import CephEncoding
 import CephMessages
-import MonitorStore
 
 /// Edits a new cluster's monmap (epoch 0) until the first quorum commits it.
 struct InitialMembers: MemberComponent {
@@ -44,24 +43,21 @@ struct InitialMembers: MemberComponent {
         member.replaceMap(map)
     }
 
-    /// Takes the release, the features and the ciphers of the first monmap of a rebuilt store that this monitor is about to
-    /// copy. The monitor may lead the first quorum, and must not commit the defaults of its own `--mkfs` then.
+    /// Becomes a new member of the rebuilt store that this monitor is about to copy, with the release, the features and the
+    /// ciphers of that store's first monmap. The monitor may lead the first quorum, and must not commit its own then.
     func adoptSettings(of reply: MMonProbe) {
-        guard monmap.epoch == 0, let provided = try? CephDecoder.decode(MonMap.self, from: reply.monMap)
+        // A rebuilt log begins far from version 1.
+        guard !reply.hasEverJoined, reply.paxosFirstVersion > 2,
+            let provided = try? CephDecoder.decode(MonMap.self, from: reply.monMap)
         else { return }
-        // Ceph's `rebuild --monmap` keeps the epoch of the file. Its log is one version, far from the start.
-        let hasLogOfRebuild = reply.paxosFirstVersion > 2 && reply.paxosFirstVersion == reply.paxosLastVersion
-        guard provided.epoch == 0 || (hasLogOfRebuild && !reply.hasEverJoined) else { return }
+        // Ceph's `rebuild --monmap` keeps the epoch of the file, but its log is only one version.
+        guard provided.epoch == 0 || reply.paxosFirstVersion == reply.paxosLastVersion else { return }
         var map = monmap
+        map.epoch = 0
         map.minMonRelease = provided.minMonRelease
         map.persistentFeatures = provided.persistentFeatures
         map.ciphers = provided.ciphers
-        guard map != monmap else { return }
-        member.replaceMap(map)
-        // A sync does not copy this key, and the monitor may restart before the first quorum.
-        var transaction = StoreTransaction()
-        transaction.put(.initialMonMap, member.encodedMonMap)
-        member.writeOutsidePaxos(transaction)
+        member.beginAgain(with: map)
     }
 
     /// Replaces a placeholder name or address in the initial monmap with the real one from a probe or probe

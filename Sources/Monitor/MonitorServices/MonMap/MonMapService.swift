@@ -45,9 +45,10 @@ package final class MonMapService: ServiceState, PaxosService {
     package func createInitial() throws {
         pending = context.monmap
         pending.epoch = 1
-        pending.created = environment.now
+        // The members keep a monmap of epoch 1 or later in memory, so the committed one must have the same time.
+        if context.monmap.epoch == 0 { pending.created = environment.now }
         pending.ciphers = try .initial(for: context, store: store) ?? CipherSettings()
-        pending.lastChanged = pending.created
+        pending.lastChanged = environment.now
         pending.minMonRelease = context.release
         // Without initial features, the map gets them once all its monitors are in the quorum, as after an upgrade.
         if !context.options.bool(.mon_debug_no_initial_persistent_features) {
