@@ -242,6 +242,29 @@ import Testing
 
     // MARK: Founding
 
+    @Test(arguments: [[.joined, .forceSync], [.inSync]] as [[StoreKey]])
+    func `empty monitors that hold a cluster's monmap found no second cluster`(marks: [StoreKey]) throws {
+        let replica = try started(log: nil, marks: marks)
+        replica.receive(replica.probeReply(of: 0, log: 0...0), from: 0)
+        #expect(replica.member.state == .probing)
+        #expect(replica.member.prober.whyNoQuorum?.contains("waits for a peer that has one") == true)
+        #expect(!replica.member.origin.admits(replica.member.elector.message(.propose)))
+    }
+
+    @Test func `a new monitor that has lost its provider founds no cluster under that monmap`() throws {
+        let replica = try started(Self.map(founded: 0, epoch: 0), log: nil, marks: [])
+        reply(to: replica, with: own, log: 2...9)
+        replica.receive(replica.probeReply(of: 1, log: 0...0), from: 1)
+        #expect(replica.member.monmap == own)
+        #expect(replica.member.state == .probing)
+    }
+
+    @Test func `new monitors found a cluster with an injected monmap`() throws {
+        let replica = try started(Self.map(founded: 0, epoch: 1), log: nil, marks: [])
+        replica.receive(replica.probeReply(of: 0, log: 0...0), from: 0)
+        #expect(replica.member.state == .electing)
+    }
+
     @Test(arguments: [false, true])
     func `empty monitors found a cluster with a majority, unless all are required`(needsAll: Bool) throws {
         let replica = try started(Self.map(founded: 0, epoch: 0), log: nil, marks: [])

@@ -61,8 +61,9 @@ final class ClusterOrigin: MemberComponent {
         return member.hasEverJoined && map.epoch > monmap.epoch && !map.contains(member.name)
     }
 
-    /// Whether the sender of an election message is known to belong to this cluster.
+    /// Whether the sender of an election message is known to belong to this cluster, and this monitor has a store to vote with.
     func admits(_ message: MMonElection) -> Bool {
+        guard !member.prober.waitsForStore else { return false }
         guard let map = differingMap(in: message.monMap) else { return true }
         // Only a probe reply shows whether a peer continues a rebuilt store.
         if monmap.epoch == 0 {

@@ -91,6 +91,7 @@ extension Prober {
         if ownEntry.memberName == nil {
             return "this monitor is not in the monmap, and needs a quorum to add it"
         }
+        if waitsForStore { return "this monitor has no store, and waits for a peer that has one" }
         guard waitsForFounders else { return "\(monmap.majority) of \(monmap.count) monitors are required" }
         return
             "this monitor is empty, and waits for a peer with a store, or for all \(monmap.count) monitors to found a cluster"

@@ -279,8 +279,9 @@ package final class Prober: MemberComponent {
         if relation != .same, member.origin.isRetired(by: message) {
             return member.end(
                 asRemoved:
-                    "mon.\(message.name) is in a quorum whose newer monmap lacks this monitor; keeping this store, and exiting. To add the monitor again, give it a new data directory with --mkfs"
-            )
+                    "mon.\(message.name) is in a quorum whose newer monmap lacks this monitor, and which may be a second "
+                    + "cluster with this fsid; keeping this store, and exiting. Compare the stores with 'monstore-tool "
+                    + "DATA_DIRECTORY summary' before you discard one")
         }
         guard relation != .foreign else { return recordSecondCluster(message.name, at: session.addresses) }
         record(message.quorum.isEmpty ? .noQuorum : .inQuorum, at: session.addresses)
@@ -325,7 +326,16 @@ package final class Prober: MemberComponent {
 
     var waitsForFounders: Bool { foundsOnlyWithAllMembers && paxos.lastCommitted == 0 }
 
+    /// Whether this monitor is empty, although it knows of a cluster with data. An election among such monitors would found a
+    /// second cluster under the first one's monmap.
+    var waitsForStore: Bool {
+        guard paxos.lastCommitted == 0 else { return false }
+        let hasMapOfPeer = monmap.epoch > member.epochAtStart
+        return member.hasEverJoined || hasMapOfPeer || (try? sync.isIncomplete()) != false
+    }
+
     private func electIfEnoughAnswered() {
+        guard !waitsForStore else { return }
         let needed = isQuiet || waitsForFounders ? monmap.count : monmap.majority
         if outsideQuorum.count >= needed, ownEntry.memberName != nil { member.startElection() }
     }
