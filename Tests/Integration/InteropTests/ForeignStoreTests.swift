@@ -90,6 +90,20 @@ struct ForeignStoreTests {
             """)
     }
 
+    @Test func `new monitors form a quorum although each has injected a monmap of its own`() throws {
+        try expectSuccess(
+            """
+            members=(); for name in a b c; do members+=(--addv $name "[v2:${ips[$name]}:3300,v1:${ips[$name]}:6789]"); done
+            for name in a b; do
+                monmaptool --create --fsid 6f1ea28c-5a0c-4d5e-9d4e-2f1f1b1c9e11 "${members[@]}" map.$name
+                PATH=$PWD/bin bin/swift-ceph-mon -i $name --mkfs --monmap map.$name
+                PATH=$PWD/bin bin/swift-ceph-mon -i $name --inject-monmap map.$name
+                run $name
+            done
+            within quorum 0,1
+            """)
+    }
+
     /// The survivor's Paxos log still begins at version 1.
     @Test(arguments: [
         ("monmap --add b=127.0.0.2 --yes", "ceph-mon", "monmap latest"),

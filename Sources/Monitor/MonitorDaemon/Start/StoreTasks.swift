@@ -285,11 +285,12 @@ enum StoreTasks {
         let last = try store.version(.lastCommitted(StorePrefix.monMap)) ?? 0
         // The release and the ciphers of a new store protect no data yet.
         let hasData = try last > 0 || store.version(.lastCommitted(StorePrefix.osdMap)) != nil
+        // `created` tells the cluster from a second one with its fsid, but monmaptool writes another time on each host.
+        if map.epoch == 0 { map.created = .zero }
         // An unreadable map is a reason to inject one.
         if hasData || map.release == nil, let old = try? configuration.monMapAtStart(on: store) {
             map.keepCiphers(of: old)
-            // This time tells the cluster from a second one with its fsid, and monmaptool writes another on each host.
-            if hasData { map.created = old.created }
+            if last > 0 { map.created = old.created }
             // The store's records have the encodings of the old map's release, which an older monmaptool does not know.
             map.minMonRelease = max(map.minMonRelease, old.minMonRelease)
             map.persistentFeatures.formUnion(old.persistentFeatures)
