@@ -28,6 +28,7 @@ struct PlanInputTests {
             ("osd pool rm p p --yes-i-really-really-mean-it", "not judged", "mon_allow_pool_delete"),
             ("auth commit-pending client.x", "accepted", "KEY_REPLACED"),
             ("auth rotate mon.", "accepted", "KEY_REPLACED"),
+            ("auth rm mon.", "accepted", "KEY_DELETED"),
         ] {
             let plan = try monctl("plan \(line)")
             #expect(plan.status == 2, "\(plan.text)\(plan.errorText)")

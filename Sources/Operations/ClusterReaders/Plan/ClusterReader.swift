@@ -207,6 +207,8 @@ package struct ClusterReader {
             return
         }
         // Until its first rotation, the `mon.` key is only in the monitors' keyring files, which the export leaves out.
+        // Afterwards no command shows the files, which may have any key.
+        guard state.keys.keys[AuthEntityName(.mon)] == nil else { return }
         let own = try await optional(StatePart.monitorKey.name) {
             try KeyRing(exported: await $0.query("auth get", ["entity": "mon."]))
         }
