@@ -16,6 +16,8 @@ import SystemSupport
 package final class MonitorDaemon: @unchecked Sendable {
     // Unchecked: the monitor's objects are used only on `loop`, and the rest does not change after `start`.
     let configuration: DaemonConfiguration
+    /// The `mon.` key in the keyring file at the start.
+    let keyringAtStart: KeyRing
     private let group: MultiThreadedEventLoopGroup
     /// A separate thread for unauthenticated peers, so that a flood of them cannot occupy the monitor's
     /// thread.
@@ -76,6 +78,7 @@ package final class MonitorDaemon: @unchecked Sendable {
         try configuration.options.set(
             "mon_keyvaluedb", to: daemonStore.database.counters.engine.rawValue, at: .default)
         self.configuration = configuration
+        keyringAtStart = configuration.monitorKeyring
         ended = loop.makePromise(of: String?.self)
         noteEngine()
     }
@@ -83,7 +86,7 @@ package final class MonitorDaemon: @unchecked Sendable {
     /// Loads the store, listens, and joins the quorum.
     func start() async throws {
         if configuration.commandLine.forceSync, case .none = daemonStore.handover { try markForSync() }
-        let snapshot = KeySnapshot(keyring: configuration.monitorKeyring)
+        let snapshot = KeySnapshot(keyring: keyringAtStart)
         if !configuration.commandLine.prefersKeyring,
             let key = RepairFiles(directory: configuration.dataDirectory).savedKey
         {
@@ -199,7 +202,7 @@ package final class MonitorDaemon: @unchecked Sendable {
         monitor.services.keyValues.initialOptions = [.auth_allow_insecure_global_id_reclaim: false]
         environment.transactionDump = openTransactionDump()
         let auth = monitor.services.auth
-        auth.keyring = configuration.monitorKeyring
+        auth.keyring = keyringAtStart
         auth.prefersKeyring = configuration.commandLine.prefersKeyring
         auth.onKeysChanged = { snapshot.update($0) }
         if store.counters.engine == .leveldb {

@@ -290,6 +290,7 @@ struct SelfRepairTests {
         let (cluster, ledger) = try await makeCluster(engine: "rocksdb", root: root)
         let rotation = try cluster.ceph("auth", "rotate", "mon.")
         try #require(rotation.status == 0, "\(rotation.errorText)")
+        try cluster.wait(["fsid"]) { _ in access("\(cluster.dataDirectory("c"))/mon_key_copy", F_OK) == 0 }
         try waitUntil("mon.c has saved the new key") {
             try String(contentsOfFile: "\(cluster.dataDirectory("c"))/keyring", encoding: .utf8)
                 == rotation.text

@@ -84,10 +84,11 @@ extension MonitorDaemon {
         else {
             return nil
         }
-        let keys = monitor.services.auth.keyServer
+        // The monitor also writes a new key to the keyring file, but that file may be read-only.
+        let key = monitor.services.auth.keyServer?.monitorsKey
         return RepairFiles.Settings(
             monMap: CephEncoder.encode(monitor.monmap, level: monitor.release),
             isEnabled: monitor.tunables.selfRepair,
-            key: keys?.monitorsKey == keys?.keyring.keys[AuthEntityName(.mon)]?.key ? nil : keys?.monitorsKey)
+            key: key == keyringAtStart.keys[AuthEntityName(.mon)]?.key ? nil : key)
     }
 }
