@@ -1,3 +1,4 @@
+import CephCluster
 import CephCommands
 import CephEncoding
 import CephMessages
@@ -65,7 +66,7 @@ extension Monitor {
         var reply = reply
         if request.session.isRevoked, let ack = reply.body.as(MMonCommandAck.self),
             ack.data.readableBytes > 0,
-            request.command?.arguments.prefix != "auth rotate"
+            !request.rotatesOwnKey
         {
             let refusal = CommandReply(
                 CommandError(.accessDenied, "the key of this session was removed or replaced"))
@@ -91,5 +92,12 @@ extension Monitor {
     package func endWithoutReply(_ request: Request) {
         guard finish(request), let proxy = request.session.proxy else { return }
         forwarder.sendRoute(nil, for: request, to: proxy)
+    }
+}
+
+extension Request {
+    fileprivate var rotatesOwnKey: Bool {
+        guard let arguments = command?.arguments, arguments.prefix == "auth rotate" else { return false }
+        return (try? arguments.string("entity")).flatMap { AuthEntityName($0) } == session.authName
     }
 }
