@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
 import MonitorStore
@@ -321,6 +322,13 @@ import Testing
     ) throws {
         let script = try makeScript(rank: 2)
         script.member.markJoined()
+        // A member without a log would wait for a store.
+        var log = StoreTransaction()
+        log.put(StorePrefix.paxos, 1, CephEncoder.encode(StoreTransaction()))
+        log.put(.firstCommitted(StorePrefix.paxos), version: 1)
+        log.put(.lastCommitted(StorePrefix.paxos), version: 1)
+        try script.memory.apply(log)
+        try script.member.paxos.load()
         let before = scores([0, 1, 2, 3, 4], seenBy: 2)
         script.elector.tracker = before
         var map = script.member.monmap
