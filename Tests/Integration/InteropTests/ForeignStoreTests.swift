@@ -17,6 +17,12 @@ struct ForeignStoreTests {
         }
         stop() { for name; do kill ${pids[$name]}; wait ${pids[$name]} || true; done; }
         quorum() { monctl --timeout 2 mon stat | grep -q "quorum $1 "; }
+        keep_osd_maps() {
+            mkdir $2; cp -a $1/{store.db,kv_backend} $2
+            for prefix in $(monstore-tool $2 list | cut -f1 | sort -u | grep -vx osdmap); do
+                monstore-tool $2 rm-prefix $prefix --no-undo
+            done
+        }
         found() {
             run a; run b; run c; within quorum 0,1,2
             monctl config-key set precious yes
@@ -80,10 +86,7 @@ struct ForeignStoreTests {
     func `former members copy a recovery from OSDs alone, instead of forming a stale quorum`() throws {
         try expectSuccess(
             """
-            found; mkdir maps; cp -a mon.a/{store.db,kv_backend} maps; rm -r mon.a
-            for prefix in $(monstore-tool maps list | cut -f1 | sort -u | grep -vx osdmap); do
-                monstore-tool maps rm-prefix $prefix --no-undo
-            done
+            found; keep_osd_maps mon.a maps; rm -r mon.a
             monstore-tool mon.a rescue --osd-maps maps --keyrings keyring --members a=127.0.0.1,b=127.0.0.2,c=127.0.0.3 --yes
             run a; within grep -q probing a.log; run b; run c; within quorum 0,1,2
             if monctl config-key get precious; then false; fi
@@ -101,6 +104,18 @@ struct ForeignStoreTests {
                 run $name
             done
             within quorum 0,1
+            """)
+    }
+
+    @Test func `a rebuilt store replaces a cluster that new monitors have founded just before`() throws {
+        try expectSuccess(
+            """
+            run a; run b; within quorum 0,1; monctl osd pool create precious 1; stop a b
+            keep_osd_maps mon.a mon.c; rm -r mon.a mon.b
+            monstore-tool mon.c rebuild --keyring keyring
+            run a; run b; within quorum 0,1
+            run c; within quorum 0,1,2
+            [[ $(monctl osd pool ls) == precious ]]
             """)
     }
 

@@ -205,6 +205,8 @@ package final class Prober: MemberComponent {
     private var probeWithRelease: MMonProbe {
         var probe = makeProbe(.probe)
         probe.monRelease = member.program.newest
+        // A quorum does not probe. This makes one that a rebuilt store replaces bootstrap, also if it runs ceph-mon.
+        if monmap.epoch == 0 { probe.paxosFirstVersion = paxos.firstCommitted }
         return probe
     }
 
