@@ -34,8 +34,6 @@ package final class QuorumMember {
     package private(set) var rank: Int
     /// Whether this monitor has ever been in a quorum.
     package private(set) var hasEverJoined = false
-    /// The epoch of the monmap in the store at the start. A new monitor has 0, or that of an injected map.
-    let epochAtStart: UInt32
     package private(set) var featureRequirements = FeatureRequirements()
     private(set) var requestedLocation = RequestedLocation()
     private var clock = QuorumClock()
@@ -64,7 +62,6 @@ package final class QuorumMember {
     ) {
         self.name = name
         self.monmap = monmap
-        epochAtStart = monmap.epoch
         self.environment = environment
         self.tunables = tunables
         self.delegate = delegate

@@ -40,6 +40,12 @@ import Testing
         replica.receive(reply, from: 0)
     }
 
+    private func replyAsNew(_ host: Int, to replica: ScriptedReplica) {
+        var reply = replica.probeReply(of: host, log: 0...0)
+        reply.hasEverJoined = false
+        replica.receive(reply, from: host)
+    }
+
     /// Plays mon.a as the provider of a sync with one chunk.
     private func provide(_ chunk: StoreTransaction, upTo last: UInt64, to replica: ScriptedReplica) {
         replica.receive(MMonSync(op: .cookie, cookie: 7, lastCommitted: last), from: 0)
@@ -245,7 +251,7 @@ import Testing
     @Test(arguments: [[.joined, .forceSync], [.inSync]] as [[StoreKey]])
     func `empty monitors that hold a cluster's monmap found no second cluster`(marks: [StoreKey]) throws {
         let replica = try started(log: nil, marks: marks)
-        replica.receive(replica.probeReply(of: 0, log: 0...0), from: 0)
+        replyAsNew(0, to: replica)
         #expect(replica.member.state == .probing)
         #expect(replica.member.prober.whyNoQuorum?.contains("waits for a peer that has one") == true)
         #expect(!replica.member.origin.admits(replica.member.elector.message(.propose)))
@@ -254,14 +260,21 @@ import Testing
     @Test func `a new monitor that has lost its provider founds no cluster under that monmap`() throws {
         let replica = try started(Self.map(founded: 0, epoch: 0), log: nil, marks: [])
         reply(to: replica, with: own, log: 2...9)
-        replica.receive(replica.probeReply(of: 1, log: 0...0), from: 1)
+        replyAsNew(1, to: replica)
         #expect(replica.member.monmap == own)
         #expect(replica.member.state == .probing)
     }
 
+    @Test func `a new monitor founds a cluster with the monmap that was injected into a new peer`() throws {
+        let replica = try started(Self.map(founded: 0, epoch: 0), log: nil, marks: [])
+        replica.member.replaceMap(Self.map(founded: 0, epoch: 1))
+        replyAsNew(0, to: replica)
+        #expect(replica.member.state == .electing)
+    }
+
     @Test func `new monitors found a cluster with an injected monmap`() throws {
         let replica = try started(Self.map(founded: 0, epoch: 1), log: nil, marks: [])
-        replica.receive(replica.probeReply(of: 0, log: 0...0), from: 0)
+        replyAsNew(0, to: replica)
         #expect(replica.member.state == .electing)
     }
 
@@ -269,9 +282,9 @@ import Testing
     func `empty monitors found a cluster with a majority, unless all are required`(needsAll: Bool) throws {
         let replica = try started(Self.map(founded: 0, epoch: 0), log: nil, marks: [])
         replica.member.prober.foundsOnlyWithAllMembers = needsAll
-        replica.receive(replica.probeReply(of: 0, log: 0...0), from: 0)
+        replyAsNew(0, to: replica)
         #expect(replica.member.state == (needsAll ? .probing : .electing))
-        replica.receive(replica.probeReply(of: 1, log: 0...0), from: 1)
+        replyAsNew(1, to: replica)
         #expect(replica.member.state == .electing)
     }
 

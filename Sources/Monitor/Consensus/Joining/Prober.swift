@@ -22,6 +22,8 @@ package final class Prober: MemberComponent {
     /// Whether an empty monitor calls an election only when all members have replied. Members with a store are copied, so a
     /// cluster is then founded only if every member is empty.
     package var foundsOnlyWithAllMembers = false
+    /// Whether a peer has replied that has a store, or has been in a quorum.
+    private var hasMetCluster = false
     private let timer: OneShotTimer
 
     /// When the log last said that there is no quorum.
@@ -277,6 +279,7 @@ package final class Prober: MemberComponent {
     }
 
     private func handleProbeReply(_ message: MMonProbe, _ session: MonitorPeer) {
+        if message.hasEverJoined || message.paxosLastVersion > 0 { hasMetCluster = true }
         let relation = member.origin.relation(to: message, from: session)
         if relation != .same, member.origin.isRetired(by: message) {
             return member.end(
@@ -332,8 +335,7 @@ package final class Prober: MemberComponent {
     /// second cluster under the first one's monmap.
     var waitsForStore: Bool {
         guard paxos.lastCommitted == 0 else { return false }
-        let hasMapOfPeer = monmap.epoch > member.epochAtStart
-        return member.hasEverJoined || hasMapOfPeer || (try? sync.isIncomplete()) != false
+        return member.hasEverJoined || hasMetCluster || (try? sync.isIncomplete()) != false
     }
 
     private func electIfEnoughAnswered() {
