@@ -246,6 +246,18 @@ import Testing
         #expect(replica.memory.value(of: .joined) == nil)
     }
 
+    @Test func `a copied store's monmap replaces an injected one of the same epoch`() throws {
+        let replica = try started(Self.map(founded: 0, epoch: 1), log: nil, marks: [])
+        let committed = Self.map(founded: 200, epoch: 1)
+        reply(to: replica, with: committed, log: 2...4)
+        var store = log(1...4)
+        store.put(.firstCommitted(StorePrefix.paxos), version: 1)
+        store.put(StorePrefix.monMap, 1, Self.encoded(committed))
+        store.put(.lastCommitted(StorePrefix.monMap), version: 1)
+        provide(store, upTo: 4, to: replica)
+        #expect(replica.member.monmap.created == committed.created)
+    }
+
     // MARK: Founding
 
     @Test(arguments: [[.joined, .forceSync], [.inSync]] as [[StoreKey]])
