@@ -18,7 +18,7 @@ public enum CapsValidation {
         }
         guard allServices else { return }
         switch service {
-        case "mgr": try MgrCapSyntax.check(text)
+        case "mgr": try MgrCapSyntax.check(text, release: release)
         case "osd": _ = try OSDCap(text)
         case "mds": try MDSCapSyntax.check(text, release: release)
         default: throw CapSyntaxError("unknown cap type '\(service)'")

@@ -13,22 +13,23 @@ enum MgrCapSyntax {
         let arguments: CephMap<String, StringConstraint>
     }
 
-    static func check(_ text: String) throws(CapSyntaxError) {
+    static func check(_ text: String, release: CephRelease) throws(CapSyntaxError) {
         var scanner = CapScanner(text)
         var profiles: [Profile] = []
         let isList = scanner.list { grant(&$0, &profiles) ? true : nil } != nil
         guard isList, scanner.isAtEnd else {
             throw CapSyntaxError(service: "mgr", stoppedAt: scanner.rest, of: text, namesEnd: true)
         }
-        let problems = profiles.compactMap(problem).joined()
+        let problems = profiles.compactMap { problem(of: $0, at: release) }.joined()
         guard problems.isEmpty else {
             throw CapSyntaxError("mgr capability parse failed during profile evaluation: \(problems)")
         }
     }
 
-    private static func problem(of profile: Profile) -> String? {
+    private static func problem(of profile: Profile, at release: CephRelease) -> String? {
         switch profile.name {
         case "read-only", "read-write", "crash", "osd", "mds": return nil
+        case "rgw" where release >= .squid: return nil
         case "rbd", "rbd-read-only":
             guard let key = profile.arguments.keys.first(where: { $0 != "pool" && $0 != "namespace" }) else {
                 return nil

@@ -17,6 +17,7 @@ extension MonCapGrant {
         case "crash": Self.reads("mon")
         case "cephfs-mirror":
             Self.reads("mon", "mds", "osd", "pg") + [Self.getsKeys(.prefix("cephfs/mirror/peer/"))]
+        case "rgw": Self.gateway
         case "role-definer": Self.reads("mon") + [MonCapGrant(service: "auth", .all)]
         default: profile.hasPrefix("rbd") ? Self.rbd(profile) : []
         }
@@ -78,6 +79,18 @@ extension MonCapGrant {
         }
     }
 
+    /// The grants of an S3 gateway, which creates and tunes its own pools, and reads its certificates. Since 19.2.9.
+    private static var gateway: [MonCapGrant] {
+        reads("mon", "osd", "pg") + [
+            MonCapGrant(command: "log"),
+            MonCapGrant(command: "osd pool create"),
+            MonCapGrant(command: "osd pool application enable", with: ["app": .equal("rgw")]),
+            MonCapGrant(
+                command: "osd pool set", with: ["var": .regex("pg_autoscale_bias|recovery_priority|bulk")]),
+            getsKeys(.prefix("rgw/")),
+        ]
+    }
+
     /// The grants for a daemon's private `config-key` entries.
     private static func privateKeys(of name: AuthEntityName) -> [MonCapGrant] {
         ["get", "put", "set", "exists", "delete"].map {
@@ -116,7 +129,10 @@ extension MonCapGrant {
             ]
         case "bootstrap-mgr": common + [createsKey("mgr.", mon: "allow profile mgr")]
         case "bootstrap-rgw":
-            common + [createsKey("client.rgw.", mon: "allow rw", ["caps_osd": .equal("allow rwx")])]
+            common + [
+                createsKey("client.rgw.", mon: "allow rw", ["caps_osd": .equal("allow rwx")]),
+                createsKey("client.rgw.", mon: "profile rgw", ["caps_osd": .equal("profile rgw")]),
+            ]
         default: []
         }
     }

@@ -6,7 +6,7 @@ package struct MPoolOp: PaxosServiceMessage, Equatable {
     package static let headVersion: UInt16 = 4
     package static let compatVersion: UInt16 = 2
     package static let access = MessageAccess.anyone(
-        further: "`osd` `w`, or the command `osd pool op unmanaged-snap`")
+        further: "`osd` `w`, or the command `osd pool create` or `osd pool op unmanaged-snap`")
 
     /// `POOL_OP_…` (src/include/rados.h).
     package enum Op: UInt32, CustomStringConvertible, Sendable {

@@ -74,6 +74,32 @@ struct CapabilityTests {
         }
     }
 
+    @Test(
+        arguments: [
+            ("config-key get", ["key": "rgw/cert/site"], true), ("config-key get", ["key": "other"], false),
+            ("config-key set", ["key": "rgw/cert/site"], false), ("osd pool create", [:], true),
+            ("osd pool rm", [:], false),
+            ("osd pool set", ["var": "bulk"], true), ("osd pool set", ["var": "size"], false),
+            ("osd pool application enable", ["app": "rgw"], true),
+            ("osd pool application enable", ["app": "rbd"], false),
+        ] as [(String, [String: String], Bool)])
+    func `an S3 gateway may create and tune its pools, and read only its own config-keys`(
+        command: String, arguments: [String: String], isAllowed: Bool
+    ) throws {
+        let service = String(command.prefix { $0 != " " })
+        let isCapable = try MonCap("profile rgw").isCapable(
+            AuthEntityName(.client, "rgw.site"), service: service, command: command, arguments: arguments,
+            needs: [.read, .write], peer: Self.peer("1.2.3.4"))
+        #expect(isCapable == isAllowed)
+    }
+
+    @Test func `the manager's profile for gateways is valid from 19.2 on`() throws {
+        try CapsValidation.validate(service: "mgr", text: "profile rgw", release: .squid)
+        #expect(throws: CapSyntaxError.self) {
+            try CapsValidation.validate(service: "mgr", text: "profile rgw", release: .reef)
+        }
+    }
+
     @Test("Profiles allow what they allow in Ceph 16.2")
     func profiles() throws {
         let rows = try Self.rows("cap-profiles.txt")

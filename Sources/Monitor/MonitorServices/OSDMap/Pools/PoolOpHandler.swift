@@ -24,6 +24,10 @@ struct PoolOpHandler: OSDMapComponent {
         switch operation {
         case .createUnmanagedSnap, .deleteUnmanagedSnap:
             maySnapshot(committed.poolNames[Int64(message.pool)], session)
+        case .create:
+            session.caps.isCapable(
+                session.authName, service: "osd", command: "osd pool create", needs: .write,
+                peer: session.socketAddress)
         default: session.isCapable("osd", .write)
         }
     }
