@@ -18,6 +18,7 @@ struct CommandExtras: Equatable, Sendable {
 
     private var hasCiphers = false
     private var hasSquidCommands = false
+    private var hasPrimariesOfOnePool = false
     /// Some vendors' builds of 19.2 have the NVMe-oF service.
     private var hasGateways = false
     private(set) var hasNewerDaemons = false
@@ -26,6 +27,7 @@ struct CommandExtras: Equatable, Sendable {
 
     init(of monitor: Monitor) {
         hasNewerDaemons = monitor.isInQuorum && !UnsupportedRelease.versions(in: monitor.services).isEmpty
+        hasPrimariesOfOnePool = monitor.has(.primariesOfOnePool)
         guard monitor.release < .tentacle else { return }
         hasCiphers = monitor.monmap.hasCiphers
         hasSquidCommands = monitor.release == .reef && monitor.has(.squidCommands)
@@ -41,6 +43,11 @@ struct CommandExtras: Equatable, Sendable {
         if hasSquidCommands { adopt(from: .squid, where: Self.squidCommandsInReef.contains) }
         if hasCiphers { adopt(from: .tentacle, where: Self.cipherCommands.contains) }
         if hasGateways { adopt(from: .tentacle) { $0.hasPrefix("nvme-gw ") } }
+        if hasPrimariesOfOnePool,
+            let index = table.firstIndex(where: { $0.signature.hasPrefix("osd rm-pg-upmap-primary-all") })
+        {
+            table[index].signature = "osd rm-pg-upmap-primary-all name=pool,type=CephPoolname,req=false"
+        }
         // The CLI would reject an unknown release itself, and the operator would never see the monitor's advice.
         if hasNewerDaemons,
             let index = table.firstIndex(where: { $0.signature.hasPrefix("osd require-osd-release ") })

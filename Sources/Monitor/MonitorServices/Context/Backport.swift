@@ -1,11 +1,12 @@
 import CephCluster
 import CephEncoding
 
-/// Behavior of 20.2 that point releases of older branches have too, according to their release notes.
+/// Behavior that came with point releases. All of 20.2 has it, unless a version of that branch is named.
 package enum Backport {
     case squidCommands, offlineRename, forcedModules, monitorLocationCheck, unscaledPoolUsage
     case netsplitCheck, rankConfirmation, newMonitorGrace
     case siteWeightTolerance, primaryUpmapCleanup, charmapAndBlockdiff
+    case primariesOfOnePool
 
     /// The first version of each branch that has the behavior.
     fileprivate var firstVersions: [[Int]] {
@@ -15,6 +16,7 @@ package enum Backport {
         case .charmapAndBlockdiff: [[19, 2, 3]]
         case .netsplitCheck, .rankConfirmation, .newMonitorGrace: [[19, 2, 4]]
         case .siteWeightTolerance, .primaryUpmapCleanup: [[19, 2, 7]]
+        case .primariesOfOnePool: [[19, 2, 7], [20, 2, 5]]
         }
     }
 }
@@ -22,9 +24,8 @@ package enum Backport {
 extension MonitorSettings {
     /// Whether the Ceph version that this cluster runs has a behavior.
     package func has(_ backport: Backport) -> Bool {
-        guard release < .tentacle else { return true }
         guard let first = backport.firstVersions.first(where: { $0.first == Int(release.rawValue) }) else {
-            return false
+            return release >= .tentacle
         }
         return !version.numbers.lexicographicallyPrecedes(first)
     }

@@ -97,6 +97,20 @@ import Testing
         #expect(map.pgUpmapPrimaries.isEmpty)
     }
 
+    @Test func `clearing the primaries of one pool keeps those of the others`() throws {
+        try ceph.cluster.createPool("merging", pgs: 1)
+        let other = try #require(map.placement(of: PGID(pool: 2, seed: 0)).acting.last)
+        try ceph.run(
+            "osd set-require-min-compat-client version=reef yes_i_really_mean_it=true",
+            "osd pg-upmap-primary pgid=1.0 id=\(replica)", "osd pg-upmap-primary pgid=2.0 id=\(other)")
+        let command = "osd rm-pg-upmap-primary-all"
+        #expect(
+            try ceph.monitor.ask(command, ["pool": .string("absent")]).status
+                == "unrecognized pool name 'absent'")
+        #expect(try ceph.monitor.ask(command, ["pool": .string("merging")]).code == 0)
+        #expect(Array(map.pgUpmapPrimaries.keys) == [pg])
+    }
+
     @Test func `a PG on one OSD repeers with a second OSD, and one without OSDs cannot`() throws {
         try ceph.run("osd pg-temp pgid=1.0 id=[0]", "pg repeer pgid=1.0")
         #expect(map.placement(of: pg).acting == [0, 1])

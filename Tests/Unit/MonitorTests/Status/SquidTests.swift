@@ -75,6 +75,15 @@ import Testing
             } == [false, true, true])
     }
 
+    @Test(arguments: [("19.2.6", false), ("19.2.7", true), ("20.2.4", false), ("20.2.5", true)])
+    func `the command that clears all primaries offers a pool from its point release on`(
+        version: String, hasPool: Bool
+    ) throws {
+        let monitor = try cluster(version.hasPrefix("19") ? .squid : .tentacle, version: version).monitor
+        let command = try #require(monitor.commands["osd rm-pg-upmap-primary-all"])
+        #expect(command.description.signature.contains("name=pool") == hasPool)
+    }
+
     @Test func `a daemon of Ceph 21 is served, and the operator is told to switch back`() throws {
         let (monitor, environment) = try cluster(.tentacle)
         try monitor.startManager(named: "x", metadata: ["ceph_version_short": "21.2.0"])

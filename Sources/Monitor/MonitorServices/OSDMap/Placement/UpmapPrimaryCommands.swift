@@ -16,12 +16,22 @@ struct UpmapPrimaryCommands: OSDMapCommands {
             handler.draft.removeUpmapPrimary(of: pg)
             return .propose("clear \(pg) pg_upmap_primary mapping")
         },
-        write("osd rm-pg-upmap-primary-all") { handler, _ in
-            try handler.checkPrimariesAreSupported()
-            for pg in handler.next.pgUpmapPrimaries.keys { handler.draft.removeUpmapPrimary(of: pg) }
-            return .propose("cleared all pg_upmap_primary mappings")
-        },
+        write("osd rm-pg-upmap-primary-all") { try $0.removePrimaries($1) },
     ]
+
+    /// Managers name a pool since 19.2.7 and 20.2.5. One may be newer than the monitors, so the name counts at every version.
+    private func removePrimaries(_ call: CommandCall) throws -> RequestOutcome {
+        try checkPrimariesAreSupported()
+        guard let name = try call.arguments.string("pool") else {
+            for pg in next.pgUpmapPrimaries.keys { draft.removeUpmapPrimary(of: pg) }
+            return .propose("cleared all pg_upmap_primary mappings")
+        }
+        guard let pool = next.pool(named: name) else {
+            throw CommandError(.invalid, "unrecognized pool name '\(name)'")
+        }
+        for pg in next.pgUpmapPrimaries.keys where pg.pool == pool { draft.removeUpmapPrimary(of: pg) }
+        return .propose("cleared all pg_upmap_primary mappings for pool '\(name)'")
+    }
 
     private func checkPrimariesAreSupported() throws {
         guard next.requireMinCompatClient >= .reef else {
