@@ -1,6 +1,8 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import CephPlacement
+import ClusterFounding
 import MonitorStore
 
 /// Recognizes a store of a Ceph release that is newer than any that this tool supports.
@@ -47,5 +49,19 @@ enum NewerRelease {
         return features.incompat.names.elements
             .filter { feature in !known.contains { $0.key == feature.key || $0.value == feature.value } }
             .map { "\($0.key) (\($0.value))" }
+    }
+}
+
+extension KeyValueReader {
+    /// Refuses a store of a newer release, before a command writes records that it would encode for an older one.
+    /// - Parameter name: the store, as the user knows it.
+    package func requireKnownRelease(named name: String) throws {
+        // The command reports what it cannot read. Collected OSD maps have no monmap.
+        let isNewer = (try? NewerRelease.finding(in: self, files: nil)) != nil
+        guard isNewer || ((try? newestFullOSDMap()?.requireOSDRelease) ?? .unknown) > .newest else { return }
+        throw StoreError(
+            .unsupported,
+            "nothing changed: \(name) is from a Ceph release after \(CephRelease.newest.rawValue).2, which this tool does not "
+                + "know; use the tools of that release, or a newer monstore-tool")
     }
 }

@@ -89,6 +89,24 @@ import Testing
         try set("monmap", "2", to: map.encoded(level: .reef))
     }
 
+    @Test func `No command encodes records for a store of a newer release`() throws {
+        try raiseRelease(addingFeature: true)
+        let before = try Tool.run(store, "list-crc").text
+        let commands = [
+            [store, "monmap", "--add", "b=127.0.0.2", "--yes"],
+            [store, "rewrite-crush", "--good-epoch", "3"],
+            [store, "rebuild", "-c", "/dev/null", "-m", "127.0.0.1"],
+            [store + ".new", "rescue", "--old", store, "--members", "a", "--yes"],
+        ]
+        for words in commands {
+            let result = try Program.run(Tool.path, words)
+            #expect(result.status != 0, "\(words)")
+            #expect(result.errorText.contains("which this tool does not know"), "\(result.errorText)")
+        }
+        #expect(try Tool.run(store, "list-crc").text == before)
+        #expect(!FileManager.default.fileExists(atPath: store + ".new"))
+    }
+
     @Test(arguments: ["monmap/2", "monitor/feature_set"])
     func `A store of a newer release is too new, not corrupt, and repair leaves it alone`(place: String)
         throws

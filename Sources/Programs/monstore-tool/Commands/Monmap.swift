@@ -73,6 +73,7 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
         let change = try makeChange()
         let stored = try StoredMonMap(in: SnapshotStore(path: directory.database))
         if change.isEmpty { return try show(stored) }
+        try SnapshotStore(path: directory.database).requireKnownRelease(named: store.path)
         let new = try change.apply(to: stored.map)
         let report = try reportCondition(directory)
         // The removed monitors may have committed versions that this store lacks.

@@ -40,6 +40,7 @@ struct Rebuild: ParsableCommand, StoreWritingCommand {
         let configuration = try ClusterConfiguration(path: conf, hosts: monHost)
         let members = try readMonMap(configuration) ?? configuration.monitors(named: monIds + positionalIds)
         try StoreAge.refuseOld(store.directory.database, unless: yes, isAlone: true)
+        try store.openForReading().requireKnownRelease(named: store.path)
         let database = try store.openForWriting()
         let rebuild = try StoreRebuild(
             database, members: members, keyring: keyring, options: configuration.options)
@@ -101,6 +102,7 @@ struct RewriteCrush: ParsableCommand, StoreWritingCommand {
     @OptionGroup var undo: UndoOption
 
     func run() throws {
+        try store.openForReading().requireKnownRelease(named: store.path)
         let database = try store.openForWriting()
         let rewrite = try CrushRewrite(database, goodEpoch: goodEpoch, crush: try readCrushMap())
         guard rewrite.isNeeded else {

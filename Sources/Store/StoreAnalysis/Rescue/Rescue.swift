@@ -70,6 +70,7 @@ package struct Rescue {
 
     package init(_ inputs: Inputs) throws {
         self.inputs = inputs
+        for source in inputs.old + inputs.maps { try source.reader.requireKnownRelease(named: source.name) }
         guard let osdMaps = OSDMapSource(inputs.maps + inputs.oldWithOSDMap) else {
             throw Failure(
                 description:

@@ -17,7 +17,7 @@ package final class StoreSource {
     /// The newest osdmap that is intact.
     private(set) lazy var newestOSDMap = OSDMapSource.findNewestMap(in: self)
     private(set) lazy var changesOfSide = findChangesOfSide()
-    private let reader: any KeyValueReader
+    let reader: any KeyValueReader
     /// The readable keys, in database order.
     private var keysByPrefix: [String: [String]] = [:]
     /// The Paxos log, if parts of the store are unreadable.
