@@ -37,13 +37,16 @@ package struct ClusterFacts {
     /// Whether any key has a cipher that only 19.2.6, 20.2.4 and later can read.
     package var hasSecureKey: Bool { keys.keys.values.contains(where: \.key.kind.isSecure) }
 
-    /// Whether the keys prove that a recovered cluster has that cipher. A client's key proves nothing, because hosts also keep
-    /// the keyrings of other clusters. The administrator's key counts only if no daemon's key is known.
+    /// Whether the keys prove that a recovered cluster has that cipher. Only the most reliable kind of key counts: those of OSDs
+    /// come with the maps, whereas a keyring may be newly generated, or belong to another cluster.
     var provesSecureCipher: Bool {
-        let daemons = keys.keys.filter { $0.key.type != .client }.map(\.value)
-        let witnesses =
-            daemons.isEmpty ? [keys.keys[AuthEntityName(.client, "admin")]].compactMap(\.self) : daemons
-        return witnesses.contains(where: \.key.kind.isSecure)
+        let kinds: [(AuthEntityName) -> Bool] = [
+            { $0.type == .osd }, { $0.type != .client }, { $0 == AuthEntityName(.client, "admin") },
+        ]
+        let witnesses = kinds.lazy.map { isOfKind in keys.keys.filter { isOfKind($0.key) } }.first {
+            !$0.isEmpty
+        }
+        return witnesses?.contains { $0.value.key.kind.isSecure } ?? false
     }
 
     /// Whether a daemon has a weak key, and may therefore know no other cipher.

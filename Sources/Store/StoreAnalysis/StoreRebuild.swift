@@ -50,7 +50,7 @@ package struct StoreRebuild: Sendable {
             throw Failure(
                 description:
                     "cannot rebuild the store: \(name) has an aes256k key, which Ceph \(map.minMonRelease) cannot read; "
-                    + "remove that entry from the keyring")
+                    + "remove that entry, or generate the keyring with --release \(map.encodingLevel)")
         }
         map.fsid = osdMap.fsid
         map.epoch = 0

@@ -55,6 +55,18 @@ import Testing
         #expect(!map.hasCiphers)
     }
 
+    @Test func `a new mon. key does not overrule the keys of the OSDs`() {
+        var facts = ClusterFacts(osdRelease: .reef)
+        for (name, kind) in [
+            (AuthEntityName(.osd, "0"), CryptoKey.Kind.aes), (AuthEntityName(.mon), .aes256k),
+        ] {
+            var key = CryptoKey()
+            key.kind = kind
+            facts.keys.keys[name] = EntityAuth(key: key)
+        }
+        #expect(FirstMonMap(MonMap(), facts: facts).map.release == .reef)
+    }
+
     @Test func `a weak key of a client is allowed, and weakens neither tickets nor new keys`() {
         let ciphers = first(.tentacle, osd: .aes256k, admin: .aes).ciphers
         #expect(ciphers.allowed == [.aes, .aes256k])
