@@ -146,10 +146,13 @@ import Testing
         #expect(try cluster.rebuild().errorText.contains("client.peer has an aes256k key"))
 
         let (tool, new) = (Program.built("monstore-tool"), "\(directory)/new")
-        let sources = ["--osd-maps", cluster.store, "--keyrings", path]
+        let sources = ["--osd-maps", cluster.store, "--keyrings", "\(directory)/other", path]
         let rescue = try Program.run(tool, [new, "rescue", "--members", "a=127.0.0.1", "--yes"] + sources)
         #expect((rescue.text + rescue.errorText).contains("client.peer: in keyrings only"))
         #expect(try Program.run(tool, [new, "monmap"]).text.contains("min_mon_release 18"))
+        let adminKey = try Program.run(tool, [new, "ask", "auth", "get-key", "client.admin"]).text
+        #expect(!adminKey.isEmpty && !other.contains(adminKey))
+        #expect(try String(contentsOfFile: path, encoding: .utf8).contains(adminKey))
     }
 
     @Test func `the names follow the order of the addresses, not that of mon_host`() throws {

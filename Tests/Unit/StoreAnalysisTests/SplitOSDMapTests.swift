@@ -119,7 +119,7 @@ import Testing
     private static func collected(_ map: OSDMap, from osds: [Int32]) throws -> StoreSource {
         let store = MemoryStore()
         try store.apply(map.standaloneEpoch)
-        let keys = try RescuedAuth([], [keyring(of: osds)], osds: Set(osds))
+        let keys = try RescuedAuth([], [keyring(of: osds)], osds: Set(osds), release: .pacific)
         try store.apply(keys.transaction(release: .pacific, barring: []))
         return try StoreSource(name: "maps", store)
     }

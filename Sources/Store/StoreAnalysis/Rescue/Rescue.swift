@@ -87,7 +87,8 @@ package struct Rescue {
         let collected = inputs.collected.compactMap {
             RescuedAuth.newest(in: $0).map { KeyRing($0.state.keys) }
         }
-        authKeys = RescuedAuth(old, collected + inputs.keyrings, osds: osds)
+        let rings = collected + inputs.keyrings
+        authKeys = RescuedAuth(old, rings, osds: osds, release: .newest)
         services = RescuedService.kinds.compactMap {
             RescuedService($0, in: $0.service == StorePrefix.keyValues ? inputs.configKeySources : old)
         }
@@ -109,7 +110,8 @@ package struct Rescue {
         formerMonitors = (known.ranks + rivals.sorted()).filter { !new.contains($0) }
         monMap = new
         if monMapSource == nil { deduceSettings() }
-        authKeys.leaveOut(KeyRing(authKeys.state.keys).unreadable(at: release))
+        // The keys have helped to find the release, which now rules some of them out.
+        authKeys = RescuedAuth(old, rings, osds: osds, release: release)
         monMap.lastChanged = max(monMap.lastChanged, inputs.now ?? .zero)
         lastHolders = findLastHolders()
     }

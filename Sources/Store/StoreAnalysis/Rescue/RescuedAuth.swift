@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import ClusterFounding
 import MonitorStore
 import NIOCore
 
@@ -26,7 +27,8 @@ package struct RescuedAuth {
     ///   - old: stores of monitors.
     ///   - rings: the keyrings of daemons and clients, and the keys that were collected from OSDs.
     ///   - osds: the numbers of the OSDs that exist.
-    init(_ old: [StoreSource], _ rings: [KeyRing], osds: Set<Int32>) {
+    ///   - release: the cluster's release. A key that it cannot read belongs to another cluster.
+    init(_ old: [StoreSource], _ rings: [KeyRing], osds: Set<Int32>, release: CephRelease) {
         let lists = old.compactMap { source in Self.newest(in: source).map { (source: source, auth: $0) } }
         // A store that has lost its full version knows only the keys that have changed since.
         let best = lists.max {
@@ -40,13 +42,18 @@ package struct RescuedAuth {
         }
         var found: CephMap<AuthEntityName, [EntityAuth]> = [:]
         for ring in rings {
-            for (name, auth) in ring.keys where name.description != "mon." {
+            let unreadable = ring.unreadable(at: release)
+            for (name, auth) in ring.keys where name.description != "mon." && !unreadable.contains(name) {
                 found[name, default: []].append(auth)
             }
         }
         for (name, copies) in found {
             for auth in copies where !state.keys.secrets.contains(name) { add(name, auth, osds) }
             compare(name, with: copies.map(\.key))
+        }
+        for name in rings.flatMap({ $0.unreadable(at: release) })
+        where name.type != .mon && !state.keys.secrets.contains(name) && !leftOut.contains(name) {
+            leftOut.append(name)
         }
         // Global ids issued since that store are still in use. An OSD would mistake the requests of a second
         // client with the same id for retries by the first.
@@ -88,16 +95,6 @@ package struct RescuedAuth {
         }
         state.keys.secrets[name] = auth
         added.append(name)
-    }
-
-    /// Leaves out keys from keyrings that cannot be this cluster's.
-    mutating func leaveOut(_ names: [AuthEntityName]) {
-        for name in names where added.contains(name) {
-            state.keys.secrets.removeValue(forKey: name)
-            added.removeAll { $0 == name }
-            guessed.removeAll { $0 == name }
-            leftOut.append(name)
-        }
     }
 
     /// Gives a key without capabilities to each of the OSDs that has none.
