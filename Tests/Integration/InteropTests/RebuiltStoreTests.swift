@@ -141,8 +141,10 @@ import Testing
         let peer = try #require(other.firstMatch(of: /\[client.admin\](?s:.*)/)).output.replacing(
             "admin", with: "peer")
         let path = cluster.host.harness.keyring
-        try (String(contentsOfFile: path, encoding: .utf8) + peer).write(
-            toFile: path, atomically: true, encoding: .utf8)
+        // The maps of real OSDs come with their keys.
+        let osd = "[osd.0]\n\tkey = AQB8QgFrsJLpMBAAJq/m/4C3rO5K5CdGgxfFXA==\n"
+        let keyring = try String(contentsOfFile: path, encoding: .utf8) + osd + peer
+        try keyring.write(toFile: path, atomically: true, encoding: .utf8)
         #expect(try cluster.rebuild().errorText.contains("client.peer has an aes256k key"))
 
         let (tool, new) = (Program.built("monstore-tool"), "\(directory)/new")
