@@ -23,12 +23,7 @@ package struct RescuePlan {
         let kind = rescue.kindOfNewKeys
         hasNewAdminKey = rescue.ensureAdministrator(Self.newKey(kind))
         rescue.ensureKeysOfKeptOutOSDs { Self.newKey(kind) }
-        // A cluster without cipher settings cannot use the key of a newer one.
-        let found = sources.monitorKey.flatMap { rescue.monMap.hasCiphers || !$0.kind.isSecure ? $0 : nil }
-        // A monitor prefers the key in its store, which a rotation has made newer than some keyrings.
-        monitorKey =
-            rescue.authKeys.state.keys.secrets[AuthEntityName(.mon)]?.key ?? found
-            ?? Self.newKey(kind)
+        monitorKey = rescue.monitorKey ?? Self.newKey(kind)
         (self.sources, self.rescue) = (sources, rescue)
     }
 

@@ -37,7 +37,7 @@ package struct ClusterFacts {
     /// Whether any key has a cipher that only 19.2.6, 20.2.4 and later can read.
     package var hasSecureKey: Bool { keys.keys.values.contains(where: \.key.kind.isSecure) }
 
-    /// Whether the keys prove that a recovered cluster has that cipher. Only the most reliable kind of key counts: those of OSDs
+    /// Whether the keys prove that a recovered cluster has that cipher, whatever its osdmap requires. Only the most reliable kind of key counts: those of OSDs
     /// come with the maps, whereas a keyring may be newly generated, or belong to another cluster.
     var provesSecureCipher: Bool {
         let kinds: [(AuthEntityName) -> Bool] = [

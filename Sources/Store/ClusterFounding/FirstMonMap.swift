@@ -58,12 +58,13 @@ package struct FirstMonMap {
         return installed.hasAES256K
     }
 
-    /// Whether a recovered cluster's version of Ceph has the cipher. Keys that are all weak are no proof of the opposite, if
-    /// the tool that wrote the map had it.
+    /// Whether a recovered cluster's version of Ceph has the cipher. Weak keys are no proof of the opposite, because an
+    /// upgraded cluster replaces its keys one at a time.
     private static func hadAES256K(_ map: MonMap, _ facts: ClusterFacts) -> Bool {
         if facts.provesSecureCipher { return true }
         guard map.minMonRelease >= .squid, facts.installed?.hasAES256K != false else { return false }
-        return map.hasCiphers || (facts.keys.keys.isEmpty && map.minMonRelease >= .tentacle)
+        return facts.hasSecureKey || map.hasCiphers
+            || (facts.keys.keys.isEmpty && map.minMonRelease >= .tentacle)
     }
 
     /// The given map's settings, or else the strict ones. They allow a weak cipher only for a key that needs it.

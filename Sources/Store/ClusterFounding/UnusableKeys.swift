@@ -1,10 +1,15 @@
 import CephCluster
 import CephEncoding
 
+extension CryptoKey {
+    /// Whether any Ceph of this release can decode the key. An older monitor aborts on a store that has it.
+    package func isReadable(at release: CephRelease) -> Bool { release >= .squid || !kind.isSecure }
+}
+
 extension KeyRing {
-    /// The entities whose keys no Ceph of this release can decode. Its monitor aborts on a store that has one.
+    /// The entities whose keys no Ceph of this release can decode.
     package func unreadable(at release: CephRelease) -> [AuthEntityName] {
-        release >= .squid ? [] : keys.filter(\.value.key.kind.isSecure).map(\.key)
+        keys.filter { !$0.value.key.isReadable(at: release) }.map(\.key)
     }
 }
 

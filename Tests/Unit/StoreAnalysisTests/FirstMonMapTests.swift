@@ -67,6 +67,12 @@ import Testing
         #expect(FirstMonMap(MonMap(), facts: facts).map.release == .reef)
     }
 
+    @Test func `a cluster that has not yet replaced its OSDs' keys still prefers the secure cipher`() {
+        let ciphers = first(.tentacle, osd: .aes, admin: .aes256k).ciphers
+        #expect(ciphers.preferred == .aes256k)
+        #expect(ciphers.allowed == [.aes, .aes256k])
+    }
+
     @Test func `a weak key of a client is allowed, and weakens neither tickets nor new keys`() {
         let ciphers = first(.tentacle, osd: .aes256k, admin: .aes).ciphers
         #expect(ciphers.allowed == [.aes, .aes256k])

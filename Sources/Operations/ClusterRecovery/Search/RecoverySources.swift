@@ -13,8 +13,6 @@ package struct RecoverySources {
     package private(set) var inputs = Rescue.Inputs()
     /// Problems with single inputs, which did not stop the recovery.
     package private(set) var warnings: [String] = []
-    /// The key of `mon.`, from an old data directory or a keyring.
-    private(set) var monitorKey: CryptoKey?
     /// Holds the extracted maps and the salvaged copies that `inputs` reads from.
     private let opener: SourceOpener
     /// For the name of each store, the data directories of the daemons that it comes from.
@@ -112,7 +110,6 @@ package struct RecoverySources {
         }
         do {
             let ring = try KeyRing(bytes: ByteBuffer(bytes: bytes))
-            monitorKey = monitorKey ?? ring.keys[AuthEntityName(.mon)]?.key
             inputs.keyrings.append(ring)
             warnings += [ring.exposureWarning(forFile: path)].compactMap(\.self)
         } catch {

@@ -116,6 +116,18 @@ package struct Rescue {
         lastHolders = findLastHolders()
     }
 
+    /// The keys of `mon.` in the keyrings.
+    private var foundMonitorKeys: [EntityAuth] {
+        inputs.keyrings.compactMap { $0.keys[AuthEntityName(.mon)] }
+    }
+
+    /// The key of `mon.`; nil if no source has one that the cluster can read. A monitor prefers the key in its store, which a
+    /// rotation has made newer than some keyrings.
+    package var monitorKey: CryptoKey? {
+        authKeys.state.keys.secrets[AuthEntityName(.mon)]?.key
+            ?? foundMonitorKeys.map(\.key).first { $0.isReadable(at: release) }
+    }
+
     /// The key type that the cluster's monitors accept.
     package var kindOfNewKeys: CryptoKey.Kind { monMap.ciphers.preferred }
 
@@ -249,7 +261,11 @@ package struct Rescue {
 
     /// Derives the monmap's settings if no old monmap exists.
     private mutating func deduceSettings() {
-        let facts = ClusterFacts(keys: KeyRing(authKeys.state.keys), osdRelease: osdMap.requireOSDRelease)
+        var facts = ClusterFacts(keys: KeyRing(authKeys.state.keys), osdRelease: osdMap.requireOSDRelease)
+        // An upgraded cluster replaces this key first. A weak copy may be outdated, and must not admit its cipher.
+        if let secure = foundMonitorKeys.first(where: \.key.kind.isSecure) {
+            facts.keys.keys[AuthEntityName(.mon)] = secure
+        }
         let first = FirstMonMap(monMap, facts: facts)
         monMap = first.map
         monMap.persistentFeatures = first.features
