@@ -246,8 +246,9 @@ import Testing
         #expect(replica.memory.value(of: .joined) == nil)
     }
 
-    @Test func `a copied store's monmap replaces an injected one of the same epoch`() throws {
-        let replica = try started(Self.map(founded: 0, epoch: 1), log: nil, marks: [])
+    @Test(arguments: [1, 2] as [UInt32])
+    func `a copied store's monmap replaces a new monitor's injected one`(epoch: UInt32) throws {
+        let replica = try started(Self.map(founded: 0, epoch: epoch), log: nil, marks: [])
         let committed = Self.map(founded: 200, epoch: 1)
         reply(to: replica, with: committed, log: 2...4)
         var store = log(1...4)

@@ -72,13 +72,14 @@ final class ClusterOrigin: MemberComponent {
         return isOfThisCluster(map)
     }
 
-    /// Switches to the monmap of a copied store, unless this monitor has a newer one of the same cluster. A different map of
-    /// the same epoch was injected into the discarded store, and must not be committed.
+    /// Switches to the monmap of a copied store, unless this monitor is a member with a newer one of the same cluster. Any other
+    /// map may have been injected into the discarded store, and must not be committed.
     func adoptCopiedMonMap() throws {
         let store = environment.store
         guard let epoch = try store.version(.lastCommitted(StorePrefix.monMap)),
             let value = try store.value(of: StoreKey(StorePrefix.monMap, "\(epoch)")),
-            let map = differingMap(in: value), map.epoch >= monmap.epoch || hasOtherFounding(map)
+            let map = differingMap(in: value),
+            !member.hasEverJoined || map.epoch >= monmap.epoch || hasOtherFounding(map)
         else { return }
         member.replaceMap(map)
         member.elector.tracker.reset()
