@@ -62,6 +62,6 @@ extension KeyValueReader {
         throw StoreError(
             .unsupported,
             "nothing changed: \(name) is from a Ceph release after \(CephRelease.newest.rawValue).2, which this tool does not "
-                + "know; use the tools of that release, or a newer monstore-tool")
+                + "know; use the tools of that release, or a newer version of this one")
     }
 }

@@ -46,6 +46,12 @@ package struct StoreRebuild: Sendable {
         var facts = try ClusterFacts(in: store)
         for (name, auth) in keyring?.keys ?? [:] { facts.keys.keys[name] = auth }
         var map = FirstMonMap(members, facts: facts).map
+        guard map.minMonRelease <= .newest else {
+            throw Failure(
+                description:
+                    "cannot rebuild the store: the given monmap is from Ceph \(map.minMonRelease.rawValue), which this "
+                    + "tool does not know; use the tools of that release")
+        }
         if let name = facts.keys.unreadable(at: map.minMonRelease).first {
             throw Failure(
                 description:

@@ -103,8 +103,17 @@ import Testing
             #expect(result.status != 0, "\(words)")
             #expect(result.errorText.contains("which this tool does not know"), "\(result.errorText)")
         }
+        try Tool.run(store, "get", "monmap", "--out", store + ".map")
+        let injection = try Program.run(
+            Program.built("swift-ceph-mon"),
+            ["-c", "/dev/null", "-i", "a", "--mon-data", store, "--inject-monmap", store + ".map"])
+        #expect(injection.errorText.contains("which this tool does not know"), "\(injection.errorText)")
         #expect(try Tool.run(store, "list-crc").text == before)
         #expect(!FileManager.default.fileExists(atPath: store + ".new"))
+
+        let older = try SmallStore.copy(in: directory, as: "older")
+        let rebuild = try Tool.run(older, "rebuild", "-c", "/dev/null", "--monmap", store + ".map")
+        #expect(rebuild.errorText.contains("which this tool does not know"), "\(rebuild.errorText)")
     }
 
     @Test(arguments: ["monmap/2", "monitor/feature_set"])

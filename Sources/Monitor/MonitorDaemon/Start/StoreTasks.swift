@@ -247,6 +247,9 @@ enum StoreTasks {
         }
         defer { Files.giveToOwner(ofDirectory: configuration.dataDirectory) }
         try refuseLostLog(in: configuration.dataDirectory)
+        // Opening the store gives the better message if it cannot be read.
+        try (try? SnapshotStore(path: "\(configuration.dataDirectory)/store.db"))?.requireKnownRelease(
+            named: configuration.dataDirectory)
         let given = map.ciphers
         let givenRelease = map.encodingLevel
         try inject(&map, into: open(configuration) { Terminal.note($0) }, configuration)
