@@ -111,7 +111,7 @@ import Testing
         #expect(try Tool.run(store, "list-crc").text == before)
         #expect(!FileManager.default.fileExists(atPath: store + ".new"))
 
-        let older = try SmallStore.copy(in: directory, as: "older")
+        let older = try directory.copy(of: "\(Fixtures.directory)/stores/small-reef", as: "older")
         let rebuild = try Tool.run(older, "rebuild", "-c", "/dev/null", "--monmap", store + ".map")
         #expect(rebuild.errorText.contains("which this tool does not know"), "\(rebuild.errorText)")
     }
