@@ -49,6 +49,11 @@ package struct ClusterFacts {
         return witnesses?.contains { $0.value.key.kind.isSecure } ?? false
     }
 
+    /// Whether `mon.` or another daemon has such a key. Hosts also keep the client keyrings of other clusters.
+    var hasSecureDaemonKey: Bool {
+        keys.keys.contains { $0.key.type != .client && $0.value.key.kind.isSecure }
+    }
+
     /// Whether a daemon has a weak key, and may therefore know no other cipher.
     var hasWeakDaemonKey: Bool {
         keys.keys.contains { [.osd, .mds, .mgr].contains($0.key.type) && !$0.value.key.kind.isSecure }

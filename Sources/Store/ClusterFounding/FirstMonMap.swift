@@ -63,7 +63,7 @@ package struct FirstMonMap {
     private static func hadAES256K(_ map: MonMap, _ facts: ClusterFacts) -> Bool {
         if facts.provesSecureCipher { return true }
         guard map.minMonRelease >= .squid, facts.installed?.hasAES256K != false else { return false }
-        return facts.hasSecureKey || map.hasCiphers
+        return facts.hasSecureDaemonKey || map.hasCiphers
             || (facts.keys.keys.isEmpty && map.minMonRelease >= .tentacle)
     }
 

@@ -7,11 +7,15 @@ import Testing
 @Suite struct FirstMonMapTests {
     private func first(
         _ osdRelease: CephRelease?, osd: CryptoKey.Kind? = nil, admin: CryptoKey.Kind? = nil,
+        mon: CryptoKey.Kind? = nil,
         given: MonMap = MonMap(),
         installed: [Int]? = nil
     ) -> MonMap {
         var keys = KeyRing()
-        for (name, kind) in [(AuthEntityName(.osd, "0"), osd), (AuthEntityName(.client, "admin"), admin)] {
+        for (name, kind) in [
+            (AuthEntityName(.osd, "0"), osd), (AuthEntityName(.client, "admin"), admin),
+            (AuthEntityName(.mon), mon),
+        ] {
             guard let kind else { continue }
             var key = CryptoKey()
             key.kind = kind
@@ -49,26 +53,21 @@ import Testing
         #expect(map.ciphers == .strict)
     }
 
-    @Test func `a client's secure key may be another cluster's, and raises no release`() {
-        let map = first(.reef, osd: .aes, admin: .aes256k)
-        #expect(map.release == .reef)
+    @Test(arguments: [CephRelease.reef, .squid, .tentacle])
+    func `a client's secure key may be another cluster's, and changes neither release nor ciphers`(
+        release: CephRelease
+    ) {
+        let map = first(release, osd: .aes, admin: .aes256k)
+        #expect(map.release == release)
         #expect(!map.hasCiphers)
     }
 
     @Test func `a new mon. key does not overrule the keys of the OSDs`() {
-        var facts = ClusterFacts(osdRelease: .reef)
-        for (name, kind) in [
-            (AuthEntityName(.osd, "0"), CryptoKey.Kind.aes), (AuthEntityName(.mon), .aes256k),
-        ] {
-            var key = CryptoKey()
-            key.kind = kind
-            facts.keys.keys[name] = EntityAuth(key: key)
-        }
-        #expect(FirstMonMap(MonMap(), facts: facts).map.release == .reef)
+        #expect(first(.reef, osd: .aes, mon: .aes256k).release == .reef)
     }
 
     @Test func `a cluster that has not yet replaced its OSDs' keys still prefers the secure cipher`() {
-        let ciphers = first(.tentacle, osd: .aes, admin: .aes256k).ciphers
+        let ciphers = first(.tentacle, osd: .aes, mon: .aes256k).ciphers
         #expect(ciphers.preferred == .aes256k)
         #expect(ciphers.allowed == [.aes, .aes256k])
     }
@@ -81,7 +80,7 @@ import Testing
     }
 
     @Test func `a daemon with a weak key gets tickets that it can read`() {
-        #expect(first(.tentacle, osd: .aes, admin: .aes256k).ciphers.service == .aes)
+        #expect(first(.tentacle, osd: .aes, mon: .aes256k).ciphers.service == .aes)
         #expect(!first(.tentacle, osd: .aes, admin: .aes).hasCiphers)
         #expect(!first(.tentacle, osd: .aes, given: mapOfTool, installed: [20, 2, 3]).hasCiphers)
     }
