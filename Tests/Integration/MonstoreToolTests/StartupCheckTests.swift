@@ -104,14 +104,17 @@ import Testing
             #expect(result.errorText.contains("which this tool does not know"), "\(result.errorText)")
         }
         try Tool.run(store, "get", "monmap", "--out", store + ".map")
-        let injection = try Program.run(
-            Program.built("swift-ceph-mon"),
-            ["-c", "/dev/null", "-i", "a", "--mon-data", store, "--inject-monmap", store + ".map"])
-        #expect(injection.errorText.contains("which this tool does not know"), "\(injection.errorText)")
+        let older = try directory.copy(of: "\(Fixtures.directory)/stores/small-reef", as: "older")
+        try Tool.run(older, "get", "monmap", "--out", older + ".map")
+        for (target, map) in [(store, older + ".map"), (older, store + ".map")] {
+            let injection = try Program.run(
+                Program.built("swift-ceph-mon"),
+                ["-c", "/dev/null", "-i", "a", "--mon-data", target, "--inject-monmap", map])
+            #expect(injection.errorText.contains("which this tool does not know"), "\(injection.errorText)")
+        }
         #expect(try Tool.run(store, "list-crc").text == before)
         #expect(!FileManager.default.fileExists(atPath: store + ".new"))
 
-        let older = try directory.copy(of: "\(Fixtures.directory)/stores/small-reef", as: "older")
         let rebuild = try Tool.run(older, "rebuild", "-c", "/dev/null", "--monmap", store + ".map")
         #expect(rebuild.errorText.contains("which this tool does not know"), "\(rebuild.errorText)")
     }

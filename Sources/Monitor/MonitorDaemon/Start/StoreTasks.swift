@@ -245,6 +245,11 @@ enum StoreTasks {
         } catch {
             throw UsageError("\(path) is not a monmap, or is corrupt; --extract-monmap writes one (\(error))")
         }
+        guard map.minMonRelease <= .newest else {
+            throw UsageError(
+                "nothing changed: \(path) is from Ceph \(map.minMonRelease.rawValue), which this tool does not know; "
+                    + "inject it with the ceph-mon of that release")
+        }
         defer { Files.giveToOwner(ofDirectory: configuration.dataDirectory) }
         try refuseLostLog(in: configuration.dataDirectory)
         // Opening the store gives the better message if it cannot be read.
