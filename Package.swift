@@ -228,9 +228,14 @@ let package = Package(
                 "CephEncoding", "CephMessages", "SystemSupport", nio, nioConcurrency, nioPosix, system,
             ], path: "Sources/Ceph/Messenger", swiftSettings: uncheckedExclusivity),
         .target(
+            name: "CephInstallation",
+            dependencies: ["ByteText", "CephEncoding", "MonitorServices", "SystemSupport", nioConcurrency],
+            path: "Sources/Monitor/CephInstallation"),
+        .target(
             name: "ClusterRecovery",
             dependencies: [
-                "ByteText", "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement",
+                "ByteText", "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephInstallation",
+                "CephPlacement",
                 "ClusterArchive", "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport",
                 nio, nioPosix,
             ], path: "Sources/Operations/ClusterRecovery"),
@@ -238,10 +243,9 @@ let package = Package(
             name: "MonitorDaemon",
             dependencies: [
                 "BuildIdentity", "ByteText", "CCompression", "CCrashReport", "CephAuth", "CephCluster",
-                "CephCommands",
-                "CephCommon", "CephEncoding", "CephMessages", "CephPlacement", "ClusterFounding", "Consensus",
-                "DatabaseReader", "LevelDBWriter", "Messenger", "Monitor", "MonitorServices", "MonitorStore",
-                "StatusPage",
+                "CephCommands", "CephCommon", "CephEncoding", "CephInstallation", "CephMessages",
+                "CephPlacement", "ClusterFounding", "Consensus", "DatabaseReader", "LevelDBWriter",
+                "Messenger", "Monitor", "MonitorServices", "MonitorStore", "StatusPage",
                 "StoreAnalysis", "SystemSupport", "WebPort", deque, heap, nio, nioConcurrency, nioPosix,
                 system,
             ], path: "Sources/Monitor/MonitorDaemon"),
@@ -439,7 +443,8 @@ let package = Package(
         .testTarget(
             name: "MonitorDaemonTests",
             dependencies: [
-                "CCompression", "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "Consensus",
+                "CCompression", "CephCluster", "CephCommands", "CephEncoding", "CephInstallation",
+                "CephMessages", "Consensus",
                 "DatabaseReader", "Messenger", "Monitor", "MonitorDaemon", "MonitorServices", "MonitorStore",
                 "StoreAnalysis", "SystemSupport", "TestSupport", "WebPort", nio, nioConcurrency, nioEmbedded,
                 nioPosix,

@@ -1,7 +1,9 @@
 import CephCluster
 import CephEncoding
+import CephInstallation
 import FoundationEssentials
 import StoreAnalysis
+import SystemSupport
 
 /// The contents of a new store, chosen from all sources, and the keys for its data directory.
 package struct RescuePlan {
@@ -19,6 +21,7 @@ package struct RescuePlan {
         var inputs = sources.inputs
         inputs.members = Self.parse(members, dataDirectory: dataDirectory)
         inputs.now = UTime(seconds: UTime.now.seconds)
+        inputs.installed = InstalledCeph(environment: Invocation.environment).daemonVersion?.numbers
         var rescue = try Rescue(inputs)
         let kind = rescue.kindOfNewKeys
         hasNewAdminKey = rescue.ensureAdministrator(Self.newKey(kind))

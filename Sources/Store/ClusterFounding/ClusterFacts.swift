@@ -39,7 +39,7 @@ package struct ClusterFacts {
 
     /// Whether the keys prove that a recovered cluster has that cipher, whatever its osdmap requires. Only the most reliable kind of key counts: those of OSDs
     /// come with the maps, whereas a keyring may be newly generated, or belong to another cluster.
-    var provesSecureCipher: Bool {
+    package var provesSecureCipher: Bool {
         let kinds: [(AuthEntityName) -> Bool] = [
             { $0.type == .osd }, { $0.type != .client }, { $0 == AuthEntityName(.client, "admin") },
         ]
@@ -49,10 +49,22 @@ package struct ClusterFacts {
         return witnesses?.contains { $0.value.key.kind.isSecure } ?? false
     }
 
-    /// Whether `mon.` or another daemon has such a key. Hosts also keep the client keyrings of other clusters.
-    var hasSecureDaemonKey: Bool {
-        keys.keys.contains { $0.key.type != .client && $0.value.key.kind.isSecure }
+    /// Whether the installed daemons have that cipher; nil if there are none that a cluster of this release can use.
+    package func installedHasAES256K(at release: CephRelease) -> Bool? {
+        installed.flatMap { $0.release >= release ? $0.hasAES256K : nil }
     }
+
+    /// A daemon with such a key, or `mon.`. Hosts also keep the client keyrings of other clusters.
+    var daemonWithSecureKey: AuthEntityName? {
+        keys.keys.first { $0.key.type != .client && $0.value.key.kind.isSecure }?.key
+    }
+
+    /// That daemon, if neither the OSDs' keys nor the installed daemons confirm that the cluster has the cipher.
+    package func unconfirmedWitness(at release: CephRelease) -> AuthEntityName? {
+        provesSecureCipher || installedHasAES256K(at: release) != nil ? nil : daemonWithSecureKey
+    }
+
+    var hasSecureAdminKey: Bool { keys.keys[AuthEntityName(.client, "admin")]?.key.kind.isSecure == true }
 
     /// Whether a daemon has a weak key, and may therefore know no other cipher.
     var hasWeakDaemonKey: Bool {

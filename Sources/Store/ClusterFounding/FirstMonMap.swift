@@ -62,8 +62,11 @@ package struct FirstMonMap {
     /// upgraded cluster replaces its keys one at a time.
     private static func hadAES256K(_ map: MonMap, _ facts: ClusterFacts) -> Bool {
         if facts.provesSecureCipher { return true }
-        guard map.minMonRelease >= .squid, facts.installed?.hasAES256K != false else { return false }
-        return facts.hasSecureDaemonKey || map.hasCiphers
+        let isInstalled = facts.installedHasAES256K(at: map.minMonRelease)
+        guard map.minMonRelease >= .squid, isInstalled != false else { return false }
+        // A keyring of another cluster does no lasting harm here, because the first quorum would require the feature anyway.
+        if isInstalled == true, facts.hasSecureAdminKey { return true }
+        return facts.daemonWithSecureKey != nil || map.hasCiphers
             || (facts.keys.keys.isEmpty && map.minMonRelease >= .tentacle)
     }
 
@@ -80,6 +83,6 @@ package struct FirstMonMap {
 
 /// The numbers of a version of Ceph.
 extension [Int] {
-    fileprivate var release: CephRelease { CephRelease(rawValue: UInt8(clamping: first ?? 0)) }
+    var release: CephRelease { CephRelease(rawValue: UInt8(clamping: first ?? 0)) }
     var hasAES256K: Bool { MonFeatures.backported(to: self).contains(.cephxAES256K) }
 }

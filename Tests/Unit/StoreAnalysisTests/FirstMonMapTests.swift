@@ -62,6 +62,16 @@ import Testing
         #expect(!map.hasCiphers)
     }
 
+    @Test func `the administrator's secure key counts where the installed daemons have its cipher`() {
+        #expect(
+            first(.squid, osd: .aes, admin: .aes256k, installed: [19, 2, 6]).ciphers.preferred == .aes256k)
+        #expect(!first(.squid, osd: .aes, admin: .aes256k, installed: [19, 2, 3]).hasCiphers)
+    }
+
+    @Test func `daemons that are too old for the cluster say nothing about its ciphers`() {
+        #expect(first(.tentacle, osd: .aes, mon: .aes256k, installed: [16, 2, 15]).hasCiphers)
+    }
+
     @Test func `a new mon. key does not overrule the keys of the OSDs`() {
         #expect(first(.reef, osd: .aes, mon: .aes256k).release == .reef)
     }

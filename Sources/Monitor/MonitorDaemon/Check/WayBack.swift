@@ -1,6 +1,7 @@
 import CephAuth
 import CephCluster
 import CephEncoding
+import CephInstallation
 import DatabaseReader
 import Monitor
 import MonitorServices

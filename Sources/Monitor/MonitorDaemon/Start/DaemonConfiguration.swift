@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import CephInstallation
 import FoundationEssentials
 import Monitor
 import MonitorServices

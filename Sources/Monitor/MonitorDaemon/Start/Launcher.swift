@@ -1,4 +1,5 @@
 import BuildIdentity
+import CephInstallation
 import Glibc
 import Monitor
 import MonitorServices

@@ -305,12 +305,24 @@ extension Rescue {
                     meaning: "the default modules are enabled; enable the others again",
                     commands: ["ceph mgr module ls", "ceph mgr module enable NAME"]))
         }
-        losses += deducedCiphers
+        losses += assumedVersion + deducedCiphers
         if !has(StorePrefix.log) {
             losses.append(
                 RescueLoss(what: "the cluster log", meaning: "it starts empty; no data depends on it"))
         }
         return losses
+    }
+
+    private var assumedVersion: [RescueLoss] {
+        guard let cipherWitness else { return [] }
+        return [
+            RescueLoss(
+                what: "the version of Ceph",
+                meaning:
+                    "taken to be at least 19.2.6 or 20.2.4, because \(cipherWitness) has an aes256k key. An older ceph-mon can "
+                    + "never open the new store. If that key is not this cluster's, move its keyring away and run this again"
+            )
+        ]
     }
 
     /// Reports the cipher settings that had to be guessed. Since 20.2 they are stored in the monmap.

@@ -31,6 +31,8 @@ package struct Rescue {
         var ranking: [StoreRanking.Entry] = []
         /// The time of the recovery, which tells its monmap from that of another recovery.
         package var now: UTime?
+        /// The version of the Ceph daemons on this host; nil if there are none.
+        package var installed: [Int]?
         package var keyrings: [KeyRing] = []
         /// The monitors of the new cluster: names, with addresses where they are new or change.
         package var members: [(name: String, address: String?)] = []
@@ -54,6 +56,8 @@ package struct Rescue {
     package let hasNewAddress: Bool
     /// The store with the newest monmap; nil if there is none.
     let monMapSource: StoreSource?
+    /// The entity whose key is the only reason to assume that the cluster has the cipher `aes256k`.
+    private(set) var cipherWitness: AuthEntityName?
     private(set) var lastHolders = LastHolders()
     /// Members of the lost cluster, on any side, that will not be in the new one.
     package let formerMonitors: [String]
@@ -111,7 +115,7 @@ package struct Rescue {
         monMap = new
         if monMapSource == nil { deduceSettings() }
         // The keys have helped to find the release, which now rules some of them out.
-        authKeys = RescuedAuth(old, rings, osds: osds, release: release)
+        authKeys = RescuedAuth(old, rings, osds: osds, release: releaseOfKeys)
         monMap.lastChanged = max(monMap.lastChanged, inputs.now ?? .zero)
         lastHolders = findLastHolders()
     }
@@ -125,7 +129,14 @@ package struct Rescue {
     /// rotation has made newer than some keyrings.
     package var monitorKey: CryptoKey? {
         authKeys.state.keys.secrets[AuthEntityName(.mon)]?.key
-            ?? foundMonitorKeys.map(\.key).first { $0.isReadable(at: release) }
+            ?? foundMonitorKeys.map(\.key).first { $0.isReadable(at: releaseOfKeys) }
+    }
+
+    /// The release whose key types the cluster can read. The first versions of 19.2 and 20.2 know only those of 18.2.
+    private var releaseOfKeys: CephRelease {
+        let facts = ClusterFacts(installed: inputs.installed, keys: KeyRing(authKeys.state.keys))
+        if monMap.hasCiphers || facts.provesSecureCipher { return release }
+        return facts.installedHasAES256K(at: release) == false ? .reef : release
     }
 
     /// The key type that the cluster's monitors accept.
@@ -261,13 +272,16 @@ package struct Rescue {
 
     /// Derives the monmap's settings if no old monmap exists.
     private mutating func deduceSettings() {
-        var facts = ClusterFacts(keys: KeyRing(authKeys.state.keys), osdRelease: osdMap.requireOSDRelease)
+        var facts = ClusterFacts(
+            installed: inputs.installed, keys: KeyRing(authKeys.state.keys),
+            osdRelease: osdMap.requireOSDRelease)
         // An upgraded cluster replaces this key first. A weak copy may be outdated, and must not admit its cipher.
         if let secure = foundMonitorKeys.first(where: \.key.kind.isSecure) {
             facts.keys.keys[AuthEntityName(.mon)] = secure
         }
         let first = FirstMonMap(monMap, facts: facts)
         monMap = first.map
+        if monMap.hasCiphers { cipherWitness = facts.unconfirmedWitness(at: monMap.minMonRelease) }
         monMap.persistentFeatures = first.features
         // By this time, the former monitors know the recovered cluster for their own.
         monMap.created = osdMap.created

@@ -5,16 +5,16 @@ import NIOConcurrencyHelpers
 import SystemSupport
 
 /// The Ceph programs on this host, or in this image.
-final class InstalledCeph: Sendable {
+package final class InstalledCeph: Sendable {
     /// A daemon that has been asked for its version.
-    struct Daemon: Sendable {
-        let path: String
+    package struct Daemon: Sendable {
+        package let path: String
         /// The release is unknown if the daemon has not named one.
-        let version: ProgramVersion
+        package let version: ProgramVersion
     }
 
     /// The version of the `ceph` command. It names versions, but proves nothing about the daemons.
-    let clientVersion: ProgramVersion?
+    package let clientVersion: ProgramVersion?
     private let monitorPaths: [String]
     private let otherDaemonPaths: [String]
     private let environment: [String: String]
@@ -23,7 +23,7 @@ final class InstalledCeph: Sendable {
 
     /// Runs no program yet.
     /// - Parameter program: the name under which this process was started. Its directory is searched in addition to `PATH`.
-    init(program: String = Invocation.arguments.first ?? "", environment: [String: String]) {
+    package init(program: String = Invocation.arguments.first ?? "", environment: [String: String]) {
         let own = program.contains("/") ? [FileSystem.parent(of: FileSystem.absolute(program))] : []
         let searched = (environment["PATH"] ?? "/usr/bin").split(separator: ":").map(String.init)
             .filter { $0.hasPrefix("/") }
@@ -36,7 +36,7 @@ final class InstalledCeph: Sendable {
 
     /// The oldest `ceph-mon` that this host could go back to; nil if there is none. Where swift-ceph-mon has taken that name, the
     /// daemons next to it stand in. The first call runs each of these programs.
-    var monitor: Daemon? {
+    package var monitor: Daemon? {
         let daemons = answers.withLockedValue { answers in
             let found = answers ?? monitorPaths.flatMap(witnesses)
             answers = found
@@ -47,18 +47,18 @@ final class InstalledCeph: Sendable {
     }
 
     /// The version of the daemons that a new cluster must admit; nil on a host without daemons.
-    var daemonVersion: ProgramVersion? {
+    package var daemonVersion: ProgramVersion? {
         let daemons = monitor.map { [$0] } ?? otherDaemonPaths.map(ask)
         return daemons.map(\.version).filter { $0.release != .unknown }.min { $0.isOlder(than: $1) }
     }
 
     /// The release of the daemons, or else of the client; nil on a host without Ceph.
-    var release: CephRelease? {
+    package var release: CephRelease? {
         [monitor?.version, clientVersion].compactMap(\.?.release).first { $0 != .unknown }
     }
 
     /// The version that this program shows where it knows no cluster: the client's, if it supports that.
-    var shownVersion: ProgramVersion {
+    package var shownVersion: ProgramVersion {
         guard let version = clientVersion, version.release >= .pacific else { return .typical(of: .pacific) }
         return version.release <= .newest ? version : .typical(of: .newest)
     }
