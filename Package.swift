@@ -141,7 +141,8 @@ let package = Package(
             name: "ClusterArchive",
             dependencies: [
                 "ByteText", "CCompression", "COpenSSL", "CephAuth", "CephCluster", "CephCommon",
-                "CephEncoding", "CephTypes", "MonitorStore", "StoreAnalysis", "SystemSupport", nio,
+                "CephEncoding", "CephTypes", "DatabaseReader", "MonitorStore", "StoreAnalysis",
+                "SystemSupport", nio,
             ], path: "Sources/Store/ClusterArchive"),
         .target(
             name: "CephMessages",
@@ -236,8 +237,8 @@ let package = Package(
             dependencies: [
                 "ByteText", "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephInstallation",
                 "CephPlacement",
-                "ClusterArchive", "Messenger", "Monitor", "MonitorStore", "StoreAnalysis", "SystemSupport",
-                nio, nioPosix,
+                "ClusterArchive", "DatabaseReader", "Messenger", "Monitor", "MonitorStore", "StoreAnalysis",
+                "SystemSupport", nio, nioPosix,
             ], path: "Sources/Operations/ClusterRecovery"),
         .target(
             name: "MonitorDaemon",
@@ -390,9 +391,8 @@ let package = Package(
         .testTarget(
             name: "MonstoreToolTests",
             dependencies: [
-                "CephCluster", "CephEncoding", "CephPlacement", "DamagedStores", "DatabaseReader",
-                "MonitorStore",
-                "SeededRandom",
+                "CRocksDB", "CephCluster", "CephEncoding", "CephPlacement", "DamagedStores", "DatabaseReader",
+                "MonitorStore", "SeededRandom",
                 "StoreAnalysis", "SystemSupport", "TestSupport", "monstore-tool", nio,
             ], path: "Tests/Integration/MonstoreToolTests"),
         .testTarget(

@@ -80,7 +80,7 @@ enum ArchiveOptions {
     /// Returns the time that `--at` selects, or nil if the option is absent or the path is neither an archive nor a backup.
     static func time(in path: String) throws -> UTime? {
         guard let typed else { return nil }
-        if BackupFile.isBackup(path) { return try SnapshotOptions.choose(from: path)?.snapshot.time }
+        if BackupStore.canOpen(path) { return try SnapshotOptions.choose(from: path)?.snapshot.time }
         guard Archive.isArchive(path) else { return nil }
         return try HistoryTime(typed)?.moment(beforeLast: archive(path).lastCommit?.time)
     }

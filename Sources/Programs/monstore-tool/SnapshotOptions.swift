@@ -17,7 +17,7 @@ enum SnapshotOptions {
         guard let time = (text ?? StoreSettings.shared.archiveTime).flatMap(HistoryTime.init) else {
             return nil
         }
-        let series = try SnapshotSeries(path)
+        let series = try SnapshotSeries(reading: path)
         let requested = time.moment(beforeLast: series.snapshots.first?.time)
         return Choice(snapshot: try series.snapshot(at: requested), requested: requested)
     }

@@ -3,6 +3,7 @@ import ByteText
 import CephEncoding
 import ClusterArchive
 import ClusterRecovery
+import DatabaseReader
 import FoundationEssentials
 import MonitorStore
 import StoreAnalysis
@@ -43,7 +44,7 @@ struct StoreArgument: ParsableArguments {
     }
 
     /// Whether the path is a backup or an archive. Read-only commands accept both in place of a store.
-    var isBackup: Bool { BackupFile.isBackup(path) || isArchive }
+    var isBackup: Bool { BackupStore.canOpen(path) || isArchive }
 
     /// Whether the path is an archive of `monctl follow`.
     var isArchive: Bool { Archive.isArchive(path) }
@@ -70,7 +71,8 @@ struct StoreArgument: ParsableArguments {
         guard isBackup else { return (store, nil) }
         // A monitor provides its store also without a quorum, so only the last commit shows one, and not the time of the copy.
         let moment =
-            try SnapshotOptions.choose(from: path)?.requested ?? SnapshotSeries(path).current?.label?.time
+            try SnapshotOptions.choose(from: path)?.requested
+            ?? SnapshotSeries(reading: path).current?.label?.time
         guard let moment, let lastCommit = StoreProfile(store).lastChange else { return (store, nil) }
         return (store, UnobservedTime(from: lastCommit, to: moment))
     }
@@ -125,7 +127,13 @@ struct StoreArgument: ParsableArguments {
     func filesAndSizes() throws -> [(name: String, size: UInt64)] {
         guard isBackup else { return try Self.filesAndSizes(of: directory.database) }
         if isArchive { return try Self.filesAndSizes(of: path) }
-        return [(path, UInt64(try FileStatus(of: path).size))]
+        var paths = [path]
+        if RocksDBBackup.isBackup(path) {
+            let chosen = try SnapshotOptions.choose(from: path)?.snapshot.path ?? path
+            let backup = try translated { try RocksDBBackup(chosen) }
+            paths = backup.files.values.map { "\(backup.directory)/\($0.path)" }.sorted()
+        }
+        return try paths.map { ($0, UInt64(try FileStatus(of: $0).size)) }
     }
 
     /// The size of all files of the database.

@@ -20,7 +20,9 @@ struct StoreFiles {
 
     /// A description such as `LevelDB: 2 tables of 531 KiB, log of 283 KiB`.
     var kind: String {
-        guard let snapshot, let directory else { return "backup file" }
+        guard let snapshot, let directory else {
+            return RocksDBBackup.isBackup(path) ? "backup of ceph-mon" : "backup file"
+        }
         let tables = snapshot.tableFiles
         return "\(directory.engine.name): \(tables.count) tables of "
             + "\(CephUnits.bytes(tables.reduce(0) { $0 + $1.size })), log of "

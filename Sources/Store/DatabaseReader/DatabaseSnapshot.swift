@@ -100,7 +100,8 @@ public final class DatabaseSnapshot: Sendable {
         deletedRanges = DeletedRangeSource(
             logged: memTable.deletedRanges, tables: engine == .rocksDB ? Array(tables.joined()) : [],
             lastSequence: lastSequence, verifyChecksums: verifyChecksums)
-        if engine == .rocksDB, logs.isEmpty {
+        // A backup has its logs, wherever the database kept them.
+        if engine == .rocksDB, logs.isEmpty, directory.backup == nil {
             try OptionsFile.requireLogs(in: directory, names: files.map(\.name))
         }
         let lacksLog = logs.isEmpty && store.version.editCount > 1 && oldestLogNumber > 0

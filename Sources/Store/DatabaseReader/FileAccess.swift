@@ -126,8 +126,13 @@ final class OpenDirectory: Sendable {
     private let descriptor: Int32
     /// The directory's last path component, for error messages.
     let displayName: String
+    /// The backup whose files stand in for those of a directory.
+    let backup: RocksDBBackup?
 
-    init(path: String) throws {
+    /// - Parameter given: a directory, or the list of a ``RocksDBBackup``.
+    init(path given: String) throws {
+        backup = RocksDBBackup.isList(given) ? try RocksDBBackup(given) : nil
+        let path = backup?.directory ?? given
         let parts = path.split(separator: "/").filter { $0 != "." }
         displayName = parts.last.map(String.init) ?? path
         descriptor = openForReading(path, in: AT_FDCWD, flags: O_DIRECTORY)
@@ -144,11 +149,13 @@ final class OpenDirectory: Sendable {
 
     deinit { close(descriptor) }
 
-    func displayName(of name: String) -> String { "\(displayName)/\(name)" }
+    func displayName(of name: String) -> String { "\(displayName)/\(path(of: name))" }
+
+    private func path(of name: String) -> String { backup?.files[name]?.path ?? name }
 
     /// Opens the named file, or returns nil if it does not exist.
     func openIfPresent(_ name: String) throws -> ReadOnlyFile? {
-        let opened = openForReading(name, in: descriptor)
+        let opened = openForReading(path(of: name), in: descriptor)
         guard opened >= 0 else {
             if errno == ENOENT { return nil }
             throw systemFailure(.last, file: displayName(of: name), doing: "cannot open")
@@ -159,7 +166,7 @@ final class OpenDirectory: Sendable {
     /// The named file's status without opening it; nil if there is none.
     func status(of name: String) throws -> FileState? {
         do {
-            return FileState(try FileStatus(of: name, in: descriptor))
+            return FileState(try FileStatus(of: path(of: name), in: descriptor))
         } catch {
             if error.code == .noSuchFileOrDirectory { return nil }
             throw systemFailure(error.code, file: displayName(of: name), doing: "cannot stat")
@@ -174,6 +181,7 @@ final class OpenDirectory: Sendable {
 
     /// Returns all names in the directory except "." and "..", in no particular order.
     func names() throws -> [String] {
+        if let backup { return Array(backup.files.keys) }
         // Use a separate descriptor, because the read position belongs to the open file description.
         let own = openForReading(".", in: descriptor, flags: O_DIRECTORY)
         guard own >= 0 else { throw systemFailure(.last, file: displayName, doing: "cannot list") }

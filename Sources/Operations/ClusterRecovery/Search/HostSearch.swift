@@ -54,7 +54,7 @@ struct HostSearch {
     init(given path: String) {
         if path.hasSuffix("keyring"), BackupFile.isFile(path) {
             keyrings = [path]
-        } else if BackupFile.isFile(path) || Self.hasStoreData(path) {
+        } else if BackupFile.isFile(path) || BackupStore.canOpen(path) || Self.hasStoreData(path) {
             // A corrupt backup comes with the newest intact snapshot before it, unless the operator has chosen a date.
             let series =
                 SnapshotSeries.parse(datedName: path) == nil ? SnapshotSeries.newest(among: [path]) : []

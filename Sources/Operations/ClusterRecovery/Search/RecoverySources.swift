@@ -2,6 +2,7 @@ import ByteText
 import CephAuth
 import CephCluster
 import CephEncoding
+import DatabaseReader
 import Messenger
 import MonitorStore
 import NIOCore
@@ -48,7 +49,9 @@ package struct RecoverySources {
         // A keyring does not name its cluster, so only its directory and its secrets show that.
         let excluded = Set(foreign.flatMap { origins[$0.name] ?? [] })
         for path in keyrings { try readKeyrings(path, outside: excluded) }
-        for path in old where !excluded.contains(path) { readKeyring("\(path)/keyring") }
+        for path in old where !excluded.contains(path) {
+            readKeyring((try? RocksDBBackup(path))?.keyring ?? "\(path)/keyring")
+        }
         for osd in osds where !excluded.contains(osd.path) { osd.keyrings.forEach { readKeyring($0) } }
         inputs.dropKeys(of: foreign)
     }

@@ -34,7 +34,7 @@ package final class SourceOpener {
                 name: name, backup: context.archivedState(path), files: context.openArchive(path).check(),
                 start: start)
         }
-        if BackupFile.isFile(path) {
+        if BackupFile.isFile(path) || BackupStore.canOpen(path) {
             let backup = try context.openBackup(path)
             return try .open(
                 name: name, backup: backup, files: backup.findings, gaps: backup.gaps,

@@ -26,9 +26,9 @@ struct EarlierState {
         guard let from else { return try search(earlierSnapshots(), for: words, now) }
         let lost = try compare(open(from), now)
         var found = Found(lost: lost, items: lost.named(words))
-        guard found.items.isEmpty, words.count > 1, BackupFile.isBackup(from) else { return found }
+        guard found.items.isEmpty, words.count > 1, BackupStore.canOpen(from) else { return found }
         // The object may have been deleted before the newest snapshot.
-        let earlier = try SnapshotSeries(from).earlier
+        let earlier = try SnapshotSeries(reading: from).earlier
         if !earlier.isEmpty {
             found.items = try search(earlier, for: words, now).items
         }
@@ -36,10 +36,10 @@ struct EarlierState {
     }
 
     private func earlierSnapshots() throws -> [SnapshotSeries.Snapshot] {
-        guard BackupFile.isBackup(store.path) else {
+        guard BackupStore.canOpen(store.path) else {
             throw ValidationError("--from is required, unless PATH is a backup with earlier snapshots")
         }
-        let series = try SnapshotSeries(store.path)
+        let series = try SnapshotSeries(reading: store.path)
         let present = try SnapshotOptions.choose(from: store.path)?.snapshot.path ?? series.path
         let earlier = series.snapshots.drop { $0.path != present }.dropFirst()
         guard !earlier.isEmpty else {
@@ -97,7 +97,7 @@ struct EarlierState {
         if store.isBackup, !FileSystem.exists(text), HistoryTime(text) != nil {
             return try store.state(at: text)
         }
-        if BackupFile.isBackup(text) { return try SnapshotOptions.open(file: text, salvaging: true) }
+        if BackupStore.canOpen(text) { return try SnapshotOptions.open(file: text, salvaging: true) }
         var old = StoreArgument()
         old.path = text
         let (reader, warning) = try old.openSalvaging(scratch)

@@ -1,19 +1,25 @@
 import CephEncoding
+import DatabaseReader
 import MonitorStore
-import NIOCore
 import StoreAnalysis
 import SystemSupport
 
-/// Reads a backup of any version as a store. Only the keys and the locations of their values are held in memory.
-package final class BackupStore {
+/// Reads a backup of any version, or one of `ceph-mon`, as a store. At most the keys and the locations of their values are held in
+/// memory.
+package final class BackupStore: ForwardingReader {
     package let path: String
-    /// A warning that a part of the file is unreadable; nil if no such part was found.
+    /// A note on what is not read: an unreadable part of the file, or the other backups of a directory.
     package private(set) var warning: String?
     /// The keys that a salvaged snapshot may lack.
     package private(set) var gaps: [StoreSource.Gap] = []
     /// Whether a lost frame may have had newer values of the keys that are left.
     package private(set) var mayHaveOldValues = false
-    private let entries: any SortedEntries
+    package let contents: any KeyValueReader
+
+    /// Whether a path is a backup file, a backup directory of `ceph-mon`, or one backup in such a directory.
+    package static func canOpen(_ path: String) -> Bool {
+        BackupFile.isBackup(path) || RocksDBBackup.isBackup(path)
+    }
 
     /// Opens a backup. Reading a value from a corrupt frame fails.
     /// - Parameter secret: the key of an encrypted snapshot.
@@ -28,10 +34,19 @@ package final class BackupStore {
 
     private init(_ path: String, _ secret: ArchiveKeys.Secret?, salvages: Bool) throws {
         self.path = path
+        if RocksDBBackup.isBackup(path) {
+            let backup = try Self.verifiedBackupOfCeph(at: path)
+            contents = try SnapshotStore(path: backup.path)
+            let time = UTime(seconds: backup.seconds).toTheSecond
+            if backup.path != path {
+                warning = "reading only \(backup.path), the newest backup, of \(time) UTC"
+            }
+            return
+        }
         let keys = { (label: SnapshotLabel) in ArchiveKeys(path, secret, embedded: label.sealedKey) }
         guard FileSystem.isRegularFile(path), let snapshot = try SnapshotFile(path: path, keys: keys) else {
             let records = try RecordBackup(path: path)
-            entries = records
+            contents = records
             warning = records.warning
             return
         }
@@ -40,7 +55,7 @@ package final class BackupStore {
         }
         let corrupt = salvages ? try snapshot.corruptParts() : [:]
         let (store, gaps) = try PartContents(snapshot.parts).store().leavingOut(corrupt)
-        entries = store
+        contents = store
         self.gaps =
             gaps + (snapshot.loss.map { [StoreSource.Gap(reason: $0, after: nil, before: nil)] } ?? [])
         mayHaveOldValues = snapshot.loss != nil
@@ -51,23 +66,24 @@ package final class BackupStore {
         }
     }
 
+    private static func verifiedBackupOfCeph(at path: String) throws -> RocksDBBackup {
+        do {
+            return try translated {
+                let backup = try RocksDBBackup(path)
+                try backup.verify()
+                return backup
+            }
+        } catch let error as StoreError where error.kind == .corruption {
+            let directory = RocksDBBackup.isList(path) ? RocksDBBackup.directory(ofList: path) : path
+            throw StoreError(
+                .corruption, "\(error); pass another backup, as one of the files in \(directory)/meta")
+        }
+    }
+
     /// An error for each corrupt frame that was left out.
     package var findings: [Finding] {
         Set(gaps.map(\.reason)).sorted().map {
             Finding(.error, "snapshot", $0, fix: .advice("use an earlier snapshot"))
         }
-    }
-}
-
-extension BackupStore: SortedEntries {
-    package var entryCount: Int { entries.entryCount }
-    package func entryKey(at index: Int) -> [UInt8] { entries.entryKey(at: index) }
-    package func entryValue(at index: Int) throws -> ByteBuffer { try entries.entryValue(at: index) }
-
-    package func value(of key: StoreKey) throws -> ByteBuffer? { try storedValue(of: key) }
-    package func makeCursor() -> any StoreCursor { SortedEntriesCursor(self) }
-
-    package func approximateSize(from: [UInt8], to: [UInt8]) throws -> UInt64 {
-        try entries.approximateSize(from: from, to: to)
     }
 }

@@ -1,4 +1,5 @@
 import CephEncoding
+import DatabaseReader
 import MonitorStore
 import StoreAnalysis
 import SystemSupport
@@ -42,6 +43,26 @@ package struct SnapshotSeries {
                     && (fsid.isEmpty || ["", fsid].contains(candidate.label?.fsid ?? ""))
             }
             .sorted { ($0.label?.number ?? 0, $0.time) > ($1.label?.number ?? 0, $1.time) }
+    }
+
+    /// Also accepts the backups of `ceph-mon`, which only that program may add to or prune.
+    package init(reading path: String) throws {
+        guard RocksDBBackup.isBackup(path) else {
+            try self.init(path)
+            return
+        }
+        try self.init(upTo: translated { try RocksDBBackup(path) })
+    }
+
+    private init(upTo newest: RocksDBBackup) throws {
+        func snapshot(_ backup: RocksDBBackup) -> Snapshot {
+            Snapshot(path: backup.path, time: UTime(seconds: backup.seconds))
+        }
+        let lists = try translated { try RocksDBBackup.lists(in: newest.directory) }
+        path = newest.path
+        current = snapshot(newest)
+        earlier = lists.compactMap { try? RocksDBBackup($0) }.filter { $0.number < newest.number }.map(
+            snapshot)
     }
 
     private static func datedFiles(of path: String) throws -> [Snapshot] {

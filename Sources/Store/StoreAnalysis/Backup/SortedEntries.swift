@@ -33,6 +33,9 @@ extension SortedEntries {
 extension KeyValueReader {
     /// Calls `body` with each combined key that begins with `start`, in order. A backup or an archive reads no value for this.
     package func forEachKey(beginningWith start: [UInt8], _ body: (UnsafeRawBufferPointer) -> Void) throws {
+        if let wrapper = self as? any ForwardingReader {
+            return try wrapper.contents.forEachKey(beginningWith: start, body)
+        }
         if let entries = self as? any SortedEntries {
             for index in entries.position(of: start)..<entries.entryCount {
                 let key = entries.entryKey(at: index)
