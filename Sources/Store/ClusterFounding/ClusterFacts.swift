@@ -12,6 +12,8 @@ package struct ClusterFacts {
     package var installed: [Int]?
     /// The keys that the cluster has, or that a new cluster is given.
     package var keys: KeyRing
+    /// The entries that ``keys`` leaves out, because an empty key says nothing about the ciphers.
+    package let entitiesWithoutKey: [AuthEntityName]
     /// `require_osd_release` of the newest osdmap; nil for a new cluster.
     package var osdRelease: CephRelease?
     /// The fsid of that osdmap.
@@ -23,7 +25,8 @@ package struct ClusterFacts {
     ) {
         self.requested = requested
         self.installed = installed
-        self.keys = keys
+        self.keys = keys.withoutEmptyKeys
+        entitiesWithoutKey = keys.entitiesWithoutKey
         self.osdRelease = osdRelease
     }
 
@@ -59,9 +62,10 @@ package struct ClusterFacts {
         keys.keys.first { $0.key.type != .client && $0.value.key.kind.isSecure }?.key
     }
 
-    /// That daemon, if neither the OSDs' keys nor the installed daemons confirm that the cluster has the cipher.
-    package func unconfirmedWitness(at release: CephRelease) -> AuthEntityName? {
-        provesSecureCipher || installedHasAES256K(at: release) != nil ? nil : daemonWithSecureKey
+    /// The reason to assume that the cluster has the cipher; nil if the OSDs' keys or the installed daemons confirm that.
+    package func assumption(at release: CephRelease) -> String? {
+        if provesSecureCipher || installedHasAES256K(at: release) != nil { return nil }
+        return daemonWithSecureKey.map { "\($0) has an aes256k key" } ?? "no key was found"
     }
 
     var hasSecureAdminKey: Bool { keys.keys[AuthEntityName(.client, "admin")]?.key.kind.isSecure == true }

@@ -7,6 +7,15 @@ extension CryptoKey {
 }
 
 extension KeyRing {
+    /// The entities that have an entry but no key. `ceph-objectstore-tool` stores one for an OSD whose keyring it cannot find.
+    package var entitiesWithoutKey: [AuthEntityName] { keys.filter { $0.value.key.kind == .none }.map(\.key) }
+
+    package var withoutEmptyKeys: KeyRing {
+        var ring = self
+        for name in entitiesWithoutKey { ring.keys[name] = nil }
+        return ring
+    }
+
     /// The entities whose keys no Ceph of this release can decode.
     package func unreadable(at release: CephRelease) -> [AuthEntityName] {
         keys.filter { !$0.value.key.isReadable(at: release) }.map(\.key)

@@ -23,12 +23,12 @@ extension StoreChecker {
         guard let map = try? reader.monMapOfRebuild()?.resolved(in: reader),
             let keys = try? ClusterFacts(in: reader).keys
         else { return }
-        let ciphers =
-            map.hasCiphers ? map.ciphers.allowed.map(\.description).joined(separator: " and ") : "aes"
+        let allowed = map.ciphers.allowed.map(\.description).joined(separator: " and ")
+        let ciphers = map.hasCiphers ? "allows \(allowed)" : "creates aes"
         list.add(
             .warning, StoreKey.initialMonMap,
             "the store was rebuilt, and has had no quorum yet; it starts at release \(map.encodingLevel), or at that of a "
-                + "newer installed Ceph, and allows \(ciphers) keys",
+                + "newer installed Ceph, and \(ciphers) keys",
             fix: .advice("start each monitor (\(map.nameList)) on a copy of this store"))
 
         if let lockout = map.ciphers.lockout(of: keys) {

@@ -28,6 +28,14 @@ extension StoreRebuild {
             + "run rebuild again, and pass their names with --mon-ids"
     }
 
+    /// Names the OSDs whose keyrings were missing when their maps were collected; nil if there are none.
+    package var missingKeysWarning: String? {
+        guard !entitiesWithoutKey.isEmpty else { return nil }
+        let names = entitiesWithoutKey.map(\.description).joined(separator: ", ")
+        return
+            "the rebuilt store has no key of \(names); add each with its capabilities to the keyring, and run rebuild again"
+    }
+
     /// Names the keys for which a cluster that knows a secure cipher allows the weak one; nil if there are none.
     package var weakKeysWarning: String? {
         let weak = keys.keys.filter { !$0.value.key.kind.isSecure }.map(\.key)

@@ -18,6 +18,7 @@ package struct StoreRebuild: Sendable {
     package let monMap: MonMap
     /// All keys of the rebuilt store.
     package let keys: KeyRing
+    let entitiesWithoutKey: [AuthEntityName]
     private let keyring: KeyRing?
     private let osdMap: OSDMap
     let options: MonitorOptions
@@ -44,6 +45,7 @@ package struct StoreRebuild: Sendable {
             )
         }
         var facts = try ClusterFacts(in: store)
+        let keyring = keyring?.withoutEmptyKeys
         for (name, auth) in keyring?.keys ?? [:] { facts.keys.keys[name] = auth }
         var map = FirstMonMap(members, facts: facts).map
         guard map.minMonRelease <= .newest else {
@@ -62,6 +64,7 @@ package struct StoreRebuild: Sendable {
         map.epoch = 0
         monMap = map
         keys = facts.keys
+        entitiesWithoutKey = facts.entitiesWithoutKey.filter { !facts.keys.keys.contains($0) }
         self.keyring = keyring
         self.osdMap = osdMap
         self.options = options

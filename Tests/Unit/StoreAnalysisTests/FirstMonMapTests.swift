@@ -72,6 +72,10 @@ import Testing
         #expect(first(.tentacle, osd: .aes, mon: .aes256k, installed: [16, 2, 15]).hasCiphers)
     }
 
+    @Test func `an OSD's empty key does not bring the weak cipher back`() {
+        #expect(first(.tentacle, osd: CryptoKey.Kind.none, admin: .aes256k).ciphers == .strict)
+    }
+
     @Test func `a new mon. key does not overrule the keys of the OSDs`() {
         #expect(first(.reef, osd: .aes, mon: .aes256k).release == .reef)
     }

@@ -49,6 +49,24 @@ import Testing
         return try Rescue(inputs)
     }
 
+    @Test func `the empty key of an OSD without a keyring is neither evidence nor a rival of its real key`()
+        throws
+    {
+        var secure = CryptoKey()
+        secure.kind = .aes256k
+        let (first, second) = (AuthEntityName(.osd, "0"), AuthEntityName(.osd, "1"))
+        var inputs = Rescue.Inputs()
+        inputs.maps = [try collectedMaps()]
+        inputs.keyrings = [
+            KeyRing([first: EntityAuth(), second: EntityAuth()]), KeyRing([first: EntityAuth(key: secure)]),
+        ]
+        inputs.members = [("a", "10.0.0.1")]
+        let rescue = try Rescue(inputs)
+        #expect(rescue.monMap.ciphers == .strict)
+        #expect(rescue.authKeys.state.keys.secrets[first]?.key == secure)
+        #expect(rescue.losses.contains { $0.what.hasPrefix("the keys of osd.1") })
+    }
+
     @Test func `installed daemons without the cipher get a store that they can open`() throws {
         let rescue = try rescue(installed: [19, 2, 3])
         #expect(!rescue.monMap.hasCiphers)
@@ -60,7 +78,7 @@ import Testing
         let rescue = try rescue(installed: [19, 2, 6])
         #expect(rescue.monMap.ciphers.preferred == .aes256k)
         #expect(rescue.authKeys.state.keys.secrets.contains(client))
-        #expect(rescue.cipherWitness == nil)
+        #expect(rescue.cipherAssumption == nil)
     }
 
     @Test func `without installed daemons, the report names the key that has decided`() throws {

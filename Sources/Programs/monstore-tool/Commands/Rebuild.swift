@@ -50,6 +50,7 @@ struct Rebuild: ParsableCommand, StoreWritingCommand {
         }
         if let warning = rebuild.initialMembersWarning { Terminal.note("warning: \(warning)") }
         guard configuration.usesCephX else { return }
+        if let warning = rebuild.missingKeysWarning { Terminal.note("warning: \(warning)") }
         if let warning = rebuild.weakKeysWarning { Terminal.note("warning: \(warning)") }
         if let lockout = rebuild.lockout { Terminal.note("warning: \(lockout). Then run rebuild again") }
     }

@@ -314,14 +314,13 @@ extension Rescue {
     }
 
     private var assumedVersion: [RescueLoss] {
-        guard let cipherWitness else { return [] }
+        guard let cipherAssumption else { return [] }
         return [
             RescueLoss(
                 what: "the version of Ceph",
                 meaning:
-                    "taken to be at least 19.2.6 or 20.2.4, because \(cipherWitness) has an aes256k key. An older ceph-mon can "
-                    + "never open the new store. If that key is not this cluster's, move its keyring away and run this again"
-            )
+                    "taken to be at least 19.2.6 or 20.2.4, because \(cipherAssumption). An older ceph-mon can never open the new "
+                    + "store. If the cluster is older, run this again with exactly its own keyrings")
         ]
     }
 
@@ -340,7 +339,7 @@ extension Rescue {
                     ])
             ]
         }
-        let weak = authKeys.state.keys.secrets.filter { !$0.value.key.kind.isSecure }.keys.map(\.description)
+        let weak = authKeys.state.keys.secrets.filter { $0.value.key.kind == .aes }.keys.map(\.description)
         guard weak.isEmpty else {
             return [
                 RescueLoss(

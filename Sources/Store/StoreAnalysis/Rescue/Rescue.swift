@@ -56,8 +56,8 @@ package struct Rescue {
     package let hasNewAddress: Bool
     /// The store with the newest monmap; nil if there is none.
     let monMapSource: StoreSource?
-    /// The entity whose key is the only reason to assume that the cluster has the cipher `aes256k`.
-    private(set) var cipherWitness: AuthEntityName?
+    /// Why the cluster is taken to have the cipher `aes256k`, if nothing confirms that.
+    private(set) var cipherAssumption: String?
     private(set) var lastHolders = LastHolders()
     /// Members of the lost cluster, on any side, that will not be in the new one.
     package let formerMonitors: [String]
@@ -91,7 +91,7 @@ package struct Rescue {
         let collected = inputs.collected.compactMap {
             RescuedAuth.newest(in: $0).map { KeyRing($0.state.keys) }
         }
-        let rings = collected + inputs.keyrings
+        let rings = (collected + inputs.keyrings).map(\.withoutEmptyKeys)
         authKeys = RescuedAuth(old, rings, osds: osds, release: .newest)
         services = RescuedService.kinds.compactMap {
             RescuedService($0, in: $0.service == StorePrefix.keyValues ? inputs.configKeySources : old)
@@ -122,7 +122,7 @@ package struct Rescue {
 
     /// The keys of `mon.` in the keyrings.
     private var foundMonitorKeys: [EntityAuth] {
-        inputs.keyrings.compactMap { $0.keys[AuthEntityName(.mon)] }
+        inputs.keyrings.compactMap { $0.withoutEmptyKeys.keys[AuthEntityName(.mon)] }
     }
 
     /// The key of `mon.`; nil if no source has one that the cluster can read. A monitor prefers the key in its store, which a
@@ -281,7 +281,7 @@ package struct Rescue {
         }
         let first = FirstMonMap(monMap, facts: facts)
         monMap = first.map
-        if monMap.hasCiphers { cipherWitness = facts.unconfirmedWitness(at: monMap.minMonRelease) }
+        if monMap.hasCiphers { cipherAssumption = facts.assumption(at: monMap.minMonRelease) }
         monMap.persistentFeatures = first.features
         // By this time, the former monitors know the recovered cluster for their own.
         monMap.created = osdMap.created

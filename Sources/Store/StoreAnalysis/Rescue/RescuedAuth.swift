@@ -40,6 +40,10 @@ package struct RescuedAuth {
             state.maxGlobalID = max(state.maxGlobalID, later.state.maxGlobalID)
             version = later.version
         }
+        // A store that was once rebuilt may have entries without a key.
+        for name in KeyRing(state.keys).entitiesWithoutKey where name.type == .osd {
+            state.keys.secrets[name] = nil
+        }
         var found: CephMap<AuthEntityName, [EntityAuth]> = [:]
         for ring in rings {
             let unreadable = ring.unreadable(at: release)
