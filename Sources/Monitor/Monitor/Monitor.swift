@@ -42,7 +42,7 @@ package final class Monitor {
     }
     /// The Ceph version that this monitor reports.
     package internal(set) var version = ProgramVersion.typical(of: .pacific)
-    /// The version that this host's ceph-mon has reported; nil if there is none, or if the cluster cannot rise any further.
+    /// The version that this host's ceph-mon has reported; nil if there is none, or if it was not worth asking.
     /// Set before the monitor loads, like the next two.
     package var installedVersion: ProgramVersion?
     /// The program that has reported ``installedVersion``.

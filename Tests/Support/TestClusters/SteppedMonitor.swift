@@ -66,9 +66,12 @@ extension SteppedMonitor {
         try ask(CommandArguments(json: [json]), input: input)
     }
 
-    private func ask(_ arguments: CommandArguments, input: ByteBuffer) throws -> CommandReply {
+    package func ask(
+        _ arguments: CommandArguments, input: ByteBuffer = ByteBuffer(),
+        as name: AuthEntityName = AuthEntityName(.client, "admin")
+    ) throws -> CommandReply {
         let session = Session(connection: ConnectionID(.max), name: EntityName(.client, 0))
-        session.authName = AuthEntityName(.client, "admin")
+        session.authName = name
         session.caps = .allowAll
         var answer: CommandReply?
         execute(arguments, input: input, session: session) { answer = $0 }

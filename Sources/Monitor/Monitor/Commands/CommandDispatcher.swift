@@ -59,6 +59,7 @@ struct CommandDispatcher: MonitorComponent {
             }
             let call = CommandCall(context: monitor.services.context, arguments: arguments, request: request)
             let command = try command(of: call)
+            try UncomparedVersions(monitor: monitor).requireKnownArguments(call, of: command)
             request.command = (command, arguments)
             AuditLog(monitor: monitor).record(request, command, "dispatch")
             runHandler(of: command, call)

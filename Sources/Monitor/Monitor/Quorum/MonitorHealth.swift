@@ -17,6 +17,7 @@ struct MonitorHealth: MonitorObservations, MonitorComponent {
         checkSessions(&checks)
         checkReclaims(&checks)
         monitor.keyKeeper.check(&checks)
+        UncomparedVersions(monitor: monitor).check(&checks)
         if monitor.commands.extras.hasNewerDaemons { UnsupportedRelease.check(monitor.services, &checks) }
         return checks
     }

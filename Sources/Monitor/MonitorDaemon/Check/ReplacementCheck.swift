@@ -60,6 +60,10 @@ struct ReplacementCheck {
         checkOptions(monitor.options)
         checkWayBack(monitor, engine: directory.engine)
         checkRelease(monitor)
+        let installed = configuration.installed.monitor?.version
+        for text in UncomparedVersions(monitor: monitor).descriptions(installed: installed) {
+            add("version", .warning, "\(text); upgrade swift-ceph-mon first")
+        }
         add("peers", .unchecked, "no other monitor was contacted; run 'monctl doctor'")
     }
 

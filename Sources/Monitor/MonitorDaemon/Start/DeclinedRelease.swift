@@ -34,10 +34,11 @@ extension Monitor {
     func adoptReleases(of configuration: DaemonConfiguration) {
         declinedRelease = DeclinedRelease(configuration: configuration).recorded
         clientVersion = configuration.installed.clientVersion
-        // Asking takes a tenth of a second, and the answer matters only while the cluster can still rise.
-        guard ReleaseChoice(monitor: self).canRise, let daemon = configuration.installed.monitor else {
-            return
-        }
+        // Asking takes a tenth of a second, and the answer matters only while the cluster can still rise, or if the host's
+        // packages are newer than this program.
+        guard ReleaseChoice(monitor: self).canRise || clientVersion?.isUncompared == true,
+            let daemon = configuration.installed.monitor
+        else { return }
         installedVersion = daemon.version
         installedPath = daemon.path
     }

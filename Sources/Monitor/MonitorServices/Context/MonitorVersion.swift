@@ -26,8 +26,23 @@ package struct ProgramVersion: Hashable, Sendable {
     /// The components of the version number, such as `[18, 2, 7]`, for comparison.
     package var numbers: [Int] { short.split { !$0.isNumber }.map { Int($0) ?? 0 } }
 
+    /// The number of the point release, such as the 7 of 18.2.7.
+    package var point: Int { numbers.dropFirst(2).first ?? 0 }
+    /// Whether the number has a suffix, as in `19.2.1-222.el9cp`. Such a build may have features of later releases.
+    package var isVendorBuild: Bool { numbers.count > 3 }
+
     package func isOlder(than other: ProgramVersion) -> Bool {
         numbers.lexicographicallyPrecedes(other.numbers)
+    }
+
+    /// The newest version of each branch that this program was compared with, in the way that docs/releases.md describes.
+    package static let newestCompared = [[16, 2, 15], [17, 2, 9], [18, 2, 8], [19, 2, 9], [20, 2, 6]]
+
+    /// Whether this version is newer than the one compared on its branch. A vendor's suffix does not count.
+    package var isUncompared: Bool {
+        let own = numbers.prefix(3)
+        let compared = Self.newestCompared.last { $0[0] <= own.first ?? 0 }
+        return compared?.lexicographicallyPrecedes(own) ?? false
     }
 
     private func word(_ index: Int) -> String {

@@ -185,7 +185,7 @@ package final class MgrService: ServiceState, PaxosService {
     // MARK: Metadata
 
     /// The metadata of a manager; nil if none is stored.
-    func metadata(of name: String) throws -> DaemonMetadata? {
+    package func metadata(of name: String) throws -> DaemonMetadata? {
         guard let value = try store.value(of: StoreKey(StorePrefix.mgrMetadata, name)) else { return nil }
         return try DaemonMetadata.decode(from: value)
     }
