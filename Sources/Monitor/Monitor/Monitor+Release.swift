@@ -20,14 +20,15 @@ extension Monitor {
         // With equal numbers the first wins. A daemon's own text is exact, and `ceph versions` groups by the text.
         let observed = newest(
             of: [versionOfCephDaemons, installedVersion ?? clientVersion].compactMap(\.self))
-        let tolerated = toleratedOptions
+        let (table, tolerated) = (options.table, toleratedOptions)
         version = observed ?? newest(in: reportedMonitorMetadata) ?? .typical(of: release)
+        if options.pointRelease != version.point { changeOptions { $0.pointRelease = version.point } }
         let extras = CommandExtras(of: self)
         if commands.release != release || commands.extras != extras {
             commands = commands.matching(release, extras)
         }
         // Stored options were validated against the previous version's tables.
-        if tolerated !== toleratedOptions, services.config.lastCommitted > 0 {
+        if table !== options.table || tolerated !== toleratedOptions, services.config.lastCommitted > 0 {
             do { try services.config.reload() } catch {
                 fail("cannot read the configuration database: \(error)")
             }

@@ -228,9 +228,11 @@ package final class MonitorDaemon: @unchecked Sendable {
         try monitor.load()
         monitor.changeOptions { $0.isRunning = true }
         snapshot.update(auth.keyServer)
-        if monitor.options.isSet(.auth_supported), monitor.release >= .tentacle {
+        if monitor.options.isSet(.auth_supported),
+            monitor.options.table.option(named: "auth_supported") == nil
+        {
             log.note(
-                "ignoring auth_supported, which was removed in 20.2; use auth_cluster_required, "
+                "ignoring auth_supported, which was removed in 19.2.6; use auth_cluster_required, "
                     + "auth_service_required and auth_client_required", level: -1)
         }
         let own = try steps.locate(monitor)

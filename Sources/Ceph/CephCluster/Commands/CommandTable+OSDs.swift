@@ -198,8 +198,9 @@ extension CommandTable {
         size:Int,range=0 min_size:Int,range=0 yes_i_really_mean_it:Bool?
          osd rw require a pool's PGs to span several CRUSH buckets before they go active
          plan: pools placement
-        +squid osd pool stretch unset pool:Poolname crush_rule:String size:Int,range=0 min_size:Int,range=0
-         osd rw make a stretch pool an ordinary pool with the given rule and sizes
+        +squid osd pool stretch unset pool:Poolname +tentacle:crush_rule:String +tentacle:size:Int,range=0 \
+        +tentacle:min_size:Int,range=0
+         osd rw make a stretch pool an ordinary pool
          plan: pools placement
         +tentacle osd pool availability-status
          osd r print uptime, downtime and an availability score for each pool

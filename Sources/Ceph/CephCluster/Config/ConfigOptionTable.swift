@@ -7,9 +7,16 @@ import Synchronization
 ///
 /// Declarations are parsed on first use, because a short-lived program reads only a few of the 2,000 options.
 public final class ConfigOptionTable: Sendable {
-    private static let releases = PerRelease { ConfigOptionTable($0) }
+    private static let versions = PerRelease { release in
+        (0...lastPoint).map { ConfigOptionTable(release, point: $0) }
+    }
+    /// No declaration names a later point release.
+    private static let lastPoint = 9
 
-    public static func at(_ release: CephRelease) -> ConfigOptionTable { releases[release] }
+    /// - Parameter point: the last number of the version, such as the 4 of 20.2.4. The default is the newest one.
+    public static func at(_ release: CephRelease, point: Int = .max) -> ConfigOptionTable {
+        versions[release][max(0, min(point, lastPoint))]
+    }
 
     private struct Cache {
         var byName: [String: ConfigOption] = [:]
@@ -17,9 +24,10 @@ public final class ConfigOptionTable: Sendable {
     }
 
     private let release: CephRelease
+    private let point: Int
     private let cache = Mutex(Cache())
 
-    private init(_ release: CephRelease) { self.release = release }
+    private init(_ release: CephRelease, point: Int) { (self.release, self.point) = (release, point) }
 
     /// All options sorted by name, including the `debug_*` options that `config ls` leaves out.
     public var sorted: [ConfigOption] {
@@ -35,7 +43,9 @@ public final class ConfigOptionTable: Sendable {
     /// The string options that have a check of their own, which may normalize their defaults.
     var checked: [ConfigOption] { Self.checks.keys.compactMap(option(named:)).filter { $0.type == .str } }
 
-    private var declared: [ConfigOption] { OptionDeclarations.all.flatMap { Self.parse($0, at: release) } }
+    private var declared: [ConfigOption] {
+        OptionDeclarations.all.flatMap { Self.parse($0, at: release, point: point) }
+    }
 
     /// An option's definition; nil if this release does not have it.
     @Sendable
@@ -49,7 +59,9 @@ public final class ConfigOptionTable: Sendable {
     }
 
     private func parseOption(named name: String) -> ConfigOption? {
-        if let lines = Self.index.lines(of: name) { return Self.parse(lines, at: release).first }
+        if let lines = Self.index.lines(of: name) {
+            return Self.parse(lines, at: release, point: point).first
+        }
         if let lines = Self.own.lines(of: name) { return Self.parse(lines, at: .pacific).first }
         return Self.debugOption(named: name, at: release)
     }
@@ -58,7 +70,7 @@ public final class ConfigOptionTable: Sendable {
     /// cluster's release is known.
     @Sendable
     public static func option(named name: String) -> ConfigOption? {
-        at(.pacific).option(named: name) ?? at(.newest).option(named: name) ?? at(.reef).option(named: name)
+        [CephRelease.pacific, .newest, .reef, .squid].lazy.compactMap { at($0).option(named: name) }.first
     }
 
     /// The boolean option that `no_NAME` turns off; nil if NAME is not one.

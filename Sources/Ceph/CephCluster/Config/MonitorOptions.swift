@@ -47,7 +47,9 @@ public struct MonitorOptions: Sendable {
 
     public var identity: Identity
     /// The cluster's release, which determines the defaults.
-    public var release = CephRelease.pacific { didSet { table = .at(release) } }
+    public var release = CephRelease.pacific { didSet { table = .at(release, point: pointRelease) } }
+    /// The last number of the cluster's version, such as the 4 of 20.2.4.
+    public var pointRelease = Int.max { didSet { table = .at(release, point: pointRelease) } }
     public private(set) var table = ConfigOptionTable.at(.pacific)
     /// Whether the daemon defaults apply.
     public let isDaemon: Bool

@@ -125,7 +125,7 @@ extension MgrMap: CephRecord, TailKeeping {
     }
 
     private static let versions: RecordVersions = [
-        .nautilus: 8, .octopus: 11, .pacific: 12, .reef: 13, .tentacle: 14,
+        .nautilus: 8, .octopus: 11, .pacific: 12, .reef: 13, .squid: 14,
     ]
 
     /// Readers from before nautilus get version 5.
@@ -133,7 +133,7 @@ extension MgrMap: CephRecord, TailKeeping {
         let hasNewerFields =
             flags != 0 && encoder.level < .reef || !forceDisabledModules.isEmpty
             || unknownTail.isNewer(than: Self.versions)
-        encoder.keepingFields(of: .tentacle, if: hasNewerFields) { encodeFields(into: &$0) }
+        encoder.keepingFields(of: .squid, if: hasNewerFields) { encodeFields(into: &$0) }
     }
 
     private func encodeFields(into encoder: inout CephEncoder) {
@@ -153,7 +153,7 @@ extension MgrMap: CephRecord, TailKeeping {
             body.encode(clients.map(\.addresses), since: .octopus)
             body.encode(clients.map(\.name), since: .pacific)
             body.encode(flags, since: .reef)
-            body.encode(forceDisabledModules, since: .tentacle)
+            body.encode(forceDisabledModules, since: .squid)
         }
     }
 

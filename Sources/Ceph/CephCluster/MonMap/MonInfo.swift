@@ -48,7 +48,7 @@ extension MonInfo: CephRecord, TailKeeping {
     /// Readers from before nautilus get version 2, including fields that they skip, because Ceph writes those too.
     public func encode(into encoder: inout CephEncoder) {
         let hasNewerFields = !added.isZero || unknownTail.isNewer(than: Self.versions)
-        encoder.keepingFields(of: .tentacle, if: hasNewerFields) { encodeFields(into: &$0) }
+        encoder.keepingFields(of: .squid, if: hasNewerFields) { encodeFields(into: &$0) }
     }
 
     private func encodeFields(into encoder: inout CephEncoder) {
@@ -64,7 +64,7 @@ extension MonInfo: CephRecord, TailKeeping {
             body.integer(priority)
             body.encode(weight, since: .octopus)
             body.encode(crushLocation, since: .pacific)
-            body.encode(added, since: .tentacle)
+            body.encode(added, since: .squid)
         }
     }
 
@@ -77,7 +77,7 @@ extension MonInfo: CephRecord, TailKeeping {
     }
 
     private static let versions: RecordVersions = [
-        .nautilus: 3, .octopus: 4, .pacific: 5, .tentacle: 6,
+        .nautilus: 3, .octopus: 4, .pacific: 5, .squid: 6,
     ]
 
     public func dump(to formatter: inout CephFormatter) {
@@ -89,7 +89,7 @@ extension MonInfo: CephRecord, TailKeeping {
         formatter.string("public_addr", single)
         formatter.int("priority", priority)
         formatter.int("weight", weight)
-        guard formatter.release >= .tentacle else {
+        guard formatter.release >= .squid else {
             return formatter.stream("crush_location", crushLocation.streamText)
         }
         formatter.string("time_added", added.clockDescription)

@@ -12,8 +12,8 @@ extension MonMap: CephDumpable {
         formatter.int("min_mon_release", minMonRelease.rawValue)
         formatter.string("min_mon_release_name", minMonRelease.name)
         formatter.int("election_strategy", strategy.rawValue)
-        // Up to 19.2, these two names end in a colon and a space.
-        let colon = formatter.release >= .tentacle ? "" : ": "
+        // Before 19.2, these two names end in a colon and a space.
+        let colon = formatter.release >= .squid ? "" : ": "
         formatter.stream("disallowed_leaders\(colon)", disallowedLeaders.streamText)
         formatter.bool("stretch_mode", stretchModeEnabled)
         formatter.string("tiebreaker_mon", tiebreakerMonitor)

@@ -58,10 +58,10 @@ public enum CephNumberText {
     private static let units = Array("BKMGTPE".utf8)
     private static let plain = Array("0123456789-+".utf8)
 
-    /// Shortens `10GiB` to `10Gi`, which all releases can parse. Ceph accepts the long unit since release 20,
+    /// Shortens `10GiB` to `10Gi`, which all releases can parse. Ceph accepts the long unit since 19.2.3,
     /// but a stored value must remain readable by older daemons.
     public static func withShortUnit(_ text: String, at release: CephRelease) -> String {
-        release >= .tentacle && text.hasSuffix("iB") ? String(text.dropLast()) : text
+        release >= .squid && text.hasSuffix("iB") ? String(text.dropLast()) : text
     }
 
     /// `strict_iec_cast`: a number of bytes, with K, M, … for powers of 1024: `4K`, `1Mi`, `7B`.

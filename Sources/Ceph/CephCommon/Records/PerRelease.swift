@@ -22,17 +22,20 @@ public final class PerRelease<Value: Sendable>: Sendable {
 
 extension Substring {
     /// Removes the release marks from the start of a table entry. `+reef:` marks an entry that exists since
-    /// release 18, and `-reef:` one that was removed by then.
-    /// - Returns: whether the marked entry exists in the given release.
-    package mutating func takeReleases(at release: CephRelease) -> Bool {
-        var exists = true
+    /// release 18, `+reef.8:` one that exists since 18.2.8, and `-reef:` one that was removed by release 18. Several marks are
+    /// in ascending order, and the last one that a version has reached decides.
+    /// - Returns: whether the marked entry exists in the given version.
+    package mutating func takeReleases(at release: CephRelease, point: Int = .max) -> Bool {
+        var exists: Bool?
         while let sign = first, sign == "+" || sign == "-" {
-            let name = dropFirst().prefix { $0 != ":" }
+            let mark = dropFirst().prefix { $0 != ":" && $0 != " " }
+            let name = mark.prefix { $0 != "." }
             // A leading dash may also be part of a choice.
             guard let boundary = CephRelease(name: name) else { break }
-            if (release >= boundary) != (sign == "+") { exists = false }
-            self = self[name.endIndex...].dropFirst()
+            let isReached = (release, point) >= (boundary, Int(mark[name.endIndex...].dropFirst()) ?? 0)
+            exists = isReached ? sign == "+" : exists ?? (sign == "-")
+            self = self[mark.endIndex...].dropFirst()
         }
-        return exists
+        return exists ?? true
     }
 }

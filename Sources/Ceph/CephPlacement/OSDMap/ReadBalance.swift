@@ -223,7 +223,7 @@ extension ReadBalance: CephDumpable {
             formatter.string("error_message", message)
             return scores(&formatter)
         case .fair(let fair):
-            formatter.since(.tentacle) { $0.string("score_type", "Fair distribution") }
+            formatter.since(.squid) { $0.string("score_type", "Fair distribution") }
             scores(&formatter)
             formatter.float("optimal_score", Double(fair.optimal))
             formatter.float("raw_score_acting", Double(fair.acting))

@@ -1,12 +1,14 @@
 import CephCommon
 import CephPlacement
+import MonitorServices
 
 /// The monitor's own counters, and those of the cluster while it is in a quorum (src/mon/Monitor.cc).
 struct MonitorPerfCounters: MonitorComponent {
     let monitor: Monitor
 
     var all: [PerfCounter] {
-        (monitor.isInQuorum ? clusterCounters : []) + sessionCounters + paxos.counters.perfCounters
+        (monitor.isInQuorum ? clusterCounters : []) + sessionCounters + diskCounters
+            + paxos.counters.perfCounters
     }
 
     private var clusterCounters: [PerfCounter] {
@@ -48,6 +50,25 @@ struct MonitorPerfCounters: MonitorComponent {
                 objects.numObjectsMisplaced),
             gauge("num_object_unfound", "Objects with no reachable current copy", objects.numObjectsUnfound),
             gauge("num_bytes", "Bytes stored, before replication", objects.numBytes, unit: .bytes),
+        ]
+    }
+
+    private var diskCounters: [PerfCounter] {
+        guard monitor.has(.diskCounters) else { return [] }
+        func gauge(
+            _ name: String, _ description: String, _ value: UInt64, _ nick: String,
+            unit: PerfCounter.Unit = .bytes
+        ) -> PerfCounter {
+            PerfCounter("mon", name, description, .gauge(value), nick: nick, priority: 5, unit: unit)
+        }
+        let stats = environment.dataStatistics()
+        let percent = UInt64(clamping: stats.availablePercent)
+        return [
+            gauge(
+                "data_disk_total_bytes", "Size of the data directory's file system", stats.bytesTotal, "dtot"),
+            gauge("data_disk_avail_bytes", "Free space on that file system", stats.bytesAvailable, "davb"),
+            gauge("data_disk_avail_percent", "Free share of that file system", percent, "dpct", unit: .none),
+            gauge("db_total_bytes", "Size of the store's files", stats.storeStats.bytesTotal, "dbsz"),
         ]
     }
 

@@ -15,7 +15,7 @@ struct MapRequests: MonitorComponent {
         if !message.hostname.isEmpty { session.remoteHost = message.hostname }
         environment.log(10, .mon, "\(session.name) subscribes: \(message)")
         var hasLastingSubscription = false
-        for (name, item) in message.what where session.maySubscribe(to: name, at: monitor.release) {
+        for (name, item) in message.what where session.maySubscribe(to: name, in: monitor) {
             // A session subscribes to one log level at a time, and the last request wins.
             if ClogType(subscription: name) != nil {
                 session.subscriptions = session.subscriptions.filter { ClogType(subscription: $0.key) == nil }
@@ -68,11 +68,11 @@ struct MapRequests: MonitorComponent {
 
 extension Session {
     /// Whether this session may receive updates for the named subscription.
-    func maySubscribe(to name: String, at release: CephRelease) -> Bool {
+    func maySubscribe(to name: String, in cluster: some MonitorSettings) -> Bool {
         guard name != "monmap", name != "config" else { return true }
-        // Since 20.2, a subscription that has a capability of its own does not need `mon r` as well.
+        // Since 19.2.6, a subscription that has a capability of its own does not need `mon r` as well.
         let mayReadMon = isCapable("mon", .read)
-        guard name.cephByteCount <= 1024, mayReadMon || release >= .tentacle else { return false }
+        guard name.cephByteCount <= 1024, mayReadMon || cluster.has(.subscriptionCaps) else { return false }
         switch name {
         case "osdmap": return isCapable("osd", .read)
         case "osd_pg_creates": return isCapable("osd", .write)

@@ -179,7 +179,7 @@ final class SessionTable: MonitorComponent {
         }
         guard session.takeCapabilities(auth.caps[EntityType.mon.name] ?? ByteBuffer()) else { return }
         session.subscriptions = session.subscriptions.filter {
-            session.maySubscribe(to: $0.key, at: monitor.release)
+            session.maySubscribe(to: $0.key, in: monitor)
         }
     }
 

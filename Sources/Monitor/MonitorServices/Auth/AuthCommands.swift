@@ -24,16 +24,16 @@ extension AuthCommands {
         let pairs = stride(from: 0, to: list.count, by: 2).map { [list[$0], list[$0 + 1]] }
         var services: Set<String> = []
         let firsts = pairs.filter { services.insert($0[0]).inserted }
-        let isTentacle = context.release >= .tentacle
+        let ignoresRepeats = context.release >= .squid
         do throws(CapSyntaxError) {
             let all = context.options.bool(.mon_auth_validate_all_caps)
             try CapsValidation.validate(
-                isTentacle ? firsts.flatMap(\.self) : list, release: context.release, allServices: all)
+                ignoresRepeats ? firsts.flatMap(\.self) : list, release: context.release, allServices: all)
         } catch {
             throw CommandError(.invalid, "\(error)")
         }
         var caps: CephMap<String, ByteBuffer> = [:]
-        for pair in isTentacle || keepsFirst ? firsts : pairs {
+        for pair in ignoresRepeats || keepsFirst ? firsts : pairs {
             caps[pair[0]] = EntityAuth.encodeCap(pair[1])
         }
         return caps

@@ -83,14 +83,10 @@ package final class ConfigService: ServiceState, PaxosService {
     }
 
     private var optionLookup: ConfigOptionLookup {
-        let backported: Set<String> =
-            context.monmap.hasCiphers
-            ? ["mon_auth_allow_insecure_key", "mon_auth_emergency_allowed_ciphers"] : []
-        return {
+        {
             [modules = moduleOptions, table = context.options.table, tolerated = context.toleratedOptions]
             name in
-            let table = backported.contains(name) ? ConfigOptionTable.at(.tentacle) : table
-            return table.option(named: name) ?? modules.option(named: name) ?? tolerated?.option(named: name)
+            table.option(named: name) ?? modules.option(named: name) ?? tolerated?.option(named: name)
         }
     }
 

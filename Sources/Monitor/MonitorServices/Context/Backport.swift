@@ -6,7 +6,8 @@ package enum Backport {
     case squidCommands, offlineRename, forcedModules, monitorLocationCheck, unscaledPoolUsage
     case netsplitCheck, rankConfirmation, newMonitorGrace
     case siteWeightTolerance, primaryUpmapCleanup, charmapAndBlockdiff
-    case primariesOfOnePool
+    case silentMutes, subscriptionCaps, snapshotScheduleHint
+    case primariesOfOnePool, diskCounters
 
     /// The first version of each branch that has the behavior.
     fileprivate var firstVersions: [[Int]] {
@@ -15,8 +16,11 @@ package enum Backport {
         case .forcedModules, .monitorLocationCheck, .unscaledPoolUsage: [[18, 2, 8], [19, 2, 3]]
         case .charmapAndBlockdiff: [[19, 2, 3]]
         case .netsplitCheck, .rankConfirmation, .newMonitorGrace: [[19, 2, 4]]
+        case .silentMutes, .subscriptionCaps: [[19, 2, 6]]
+        case .snapshotScheduleHint: [[18, 2, 8], [19, 2, 7]]
         case .siteWeightTolerance, .primaryUpmapCleanup: [[19, 2, 7]]
         case .primariesOfOnePool: [[19, 2, 7], [20, 2, 5]]
+        case .diskCounters: [[20, 2, 5]]
         }
     }
 }
@@ -33,9 +37,9 @@ extension MonitorSettings {
     /// The release whose CephFS client features this cluster's version knows.
     var clientFeatureRelease: CephRelease { has(.charmapAndBlockdiff) ? .tentacle : release }
 
-    /// The options that the configuration database accepts besides those of the cluster's release. No program of 17.2, 19.2 or
-    /// 18.2.8 has verified their tables, and a daemon ignores an option that it does not know.
+    /// The options that the configuration database accepts besides those of the cluster's version, where no program has verified
+    /// that table. A daemon ignores an option that it does not know.
     package var toleratedOptions: ConfigOptionTable? {
-        release == .quincy ? .at(.reef) : release < .tentacle && has(.squidCommands) ? .at(.tentacle) : nil
+        release == .quincy ? .at(.reef) : version.isVendorBuild && release >= .reef ? .at(.newest) : nil
     }
 }

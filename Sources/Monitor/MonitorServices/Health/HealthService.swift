@@ -176,8 +176,8 @@ package final class HealthService: ServiceState, PaxosService {
         context.options.int(.mon_health_log_update_period)
     }
 
-    /// The checks that are not logged while they fail. Releases before 20.2 log muted checks too.
-    private var unloggedCodes: Set<String> { context.release >= .tentacle ? Set(mutes.keys) : [] }
+    /// The checks that are not logged while they fail. Older versions log muted checks too.
+    private var unloggedCodes: Set<String> { context.has(.silentMutes) ? Set(mutes.keys) : [] }
 
     /// Logs the transitions when a service's checks change to `updated`.
     package func logTransition(to updated: HealthCheckMap, of service: String) {

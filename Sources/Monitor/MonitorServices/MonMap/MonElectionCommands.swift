@@ -25,7 +25,7 @@ struct MonElectionCommands: MonMapCommands {
             }
             guard strategy != handler.pending.strategy else {
                 return unchanged(
-                    call.release >= .tentacle ? "You are already in \(name) election strategy" : "")
+                    call.release >= .squid ? "You are already in \(name) election strategy" : "")
             }
             handler.pending.strategy = strategy
             return .propose(CommandReply())

@@ -85,7 +85,7 @@ package struct MonMemberCommands: MonMapCommands {
         try requireFreePorts(addresses.addresses, for: name)
         pending.add(MonInfo(name: name, publicAddresses: addresses, crushLocation: location))
         if context.has(.newMonitorGrace) { pending.update(name) { $0.added = environment.now } }
-        guard context.release >= .tentacle, let info = pending.monitors[name] else {
+        guard context.has(.newMonitorGrace), let info = pending.monitors[name] else {
             return .propose(CommandReply(status: "adding mon.\(name) at \(addresses)", text: ""))
         }
         let facts =

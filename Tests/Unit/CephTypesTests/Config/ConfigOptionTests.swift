@@ -83,12 +83,15 @@ struct ConfigOptionTests {
         return (options, order)
     }
 
-    @Test(arguments: [(CephRelease.reef, ["reef"]), (.tentacle, ["reef", "tentacle"])])
+    @Test(arguments: [
+        (CephRelease.reef, 7, ["reef"]),
+        (.tentacle, 4, ["reef", "tentacle"]),
+    ])
     func `a newer release has its own options and defaults`(
-        release: CephRelease, releases: [String]
+        release: CephRelease, point: Int, releases: [String]
     ) throws {
         let real = try hashes(["help-hashes.txt"] + releases.map { "help-hashes-\($0).txt" })
-        let table = ConfigOptionTable.at(release)
+        let table = ConfigOptionTable.at(release, point: point)
         #expect(Set(table.sorted.map(\.name)) == Set(real.options.keys))
         for option in table.sorted {
             let hashes = ConfigFixtures.helpWithoutProse(option).map(ConfigFixtures.hash)

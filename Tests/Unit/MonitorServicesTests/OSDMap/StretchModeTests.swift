@@ -120,7 +120,9 @@ import Testing
         #expect(try disable("wide") == "stretch mode is already disabled")
     }
 
-    @Test func `a pool created while a site is lost needs only the other site`() throws {
+    @Test func `a pool created while a site is lost needs only the other site, and has copies for both`()
+        throws
+    {
         #expect(try enable() == "")
         try monitor.run("osd down", ["ids": .strings(["2", "3"])])
         try cluster.environment.advance(by: .seconds(12))
@@ -128,8 +130,8 @@ import Testing
         try monitor.run("osd pool create", ["pool": "q", "pg_num": 1, "rule": "wide"])
         let pool = try monitor.pool("q")
         #expect(pool.peeringCrushBucketCount == 1)
-        #expect(pool.peeringCrushBucketTarget == 1)
-        #expect(pool.size == 2)
+        #expect(pool.peeringCrushBucketTarget == 2)
+        #expect(pool.size == 4)
         #expect(pool.minSize == 1)
         #expect(
             try monitor.ask("osd force_recovery_stretch_mode", ["yes_i_really_mean_it": true]).code == -16)

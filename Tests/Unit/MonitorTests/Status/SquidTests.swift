@@ -6,7 +6,7 @@ import Testing
 @testable import Monitor
 @testable import MonitorServices
 
-/// Releases and point releases for which no ceph-mon is available as a referee.
+/// Releases and point releases that Debian lacks, so that no ceph-mon is a referee in CI.
 @Suite struct SquidTests {
     private func cluster(_ release: CephRelease, version: String? = nil) throws -> (
         monitor: Monitor, environment: TestEnvironment
@@ -54,18 +54,40 @@ import Testing
     }
 
     @Test(arguments: [(CephRelease.reef, "18.2.7", false), (.reef, "18.2.8", true), (.squid, "19.2.3", true)])
-    func `commands and options follow the point release`(release: CephRelease, version: String, exist: Bool)
-        throws
-    {
+    func `commands follow the point release`(release: CephRelease, version: String, exist: Bool) throws {
         let monitor = try cluster(release, version: version).monitor
         for command in ["auth rotate", "mgr module force disable", "mon disable_stretch_mode"] {
             #expect((monitor.commands[command] != nil) == exist)
         }
-        for option in ["bluestore_elastic_shared_blobs", "bdev_aio_submit_retry_max"] {
-            #expect(
-                (try monitor.ask("config set", ["who": "osd", "name": .string(option), "value": "0"]).code
-                    == 0) == exist)
+    }
+
+    @Test(arguments: [
+        ("osd_recovery_sleep_degraded", "0", ["18.2.8", "19.2.9", "20.2.4", "20.2.5", "19.2.1-222.el9cp"]),
+        (
+            "bluestore_allocator", "hybrid_btree2",
+            ["18.2.8", "19.2.9", "20.2.4", "20.2.5", "19.2.1-222.el9cp"]
+        ),
+        ("bdev_discard_max_bytes", "1G", ["19.2.9", "20.2.5", "19.2.1-222.el9cp"]),
+        ("rgw_crypt_sse_algorithm", "aes-256-gcm", ["20.2.5", "19.2.1-222.el9cp"]),
+    ])
+    func `options follow the point release, and a vendor's build may have later ones`(
+        name: String, value: String, accepting: [String]
+    ) throws {
+        let versions = ["18.2.7", "18.2.8", "19.2.9", "20.2.4", "20.2.5", "19.2.1-222.el9cp"]
+        let accepted = try versions.filter { version in
+            let release = CephRelease(rawValue: try #require(UInt8(version.prefix(2))))
+            let monitor = try cluster(release, version: version).monitor
+            return try monitor.ask(
+                "config set", ["who": "osd", "name": .string(name), "value": .string(value)]
+            ).code == 0
         }
+        #expect(accepted == accepting)
+    }
+
+    @Test(arguments: [("20.2.4", false), ("20.2.5", true)])
+    func `the disk has counters from their point release on`(version: String, exist: Bool) throws {
+        let counters = MonitorPerfCounters(monitor: try cluster(.tentacle, version: version).monitor).all
+        #expect(counters.contains { $0.name == "data_disk_avail_bytes" } == exist)
     }
 
     @Test func `a backport begins with its point release`() throws {

@@ -34,13 +34,17 @@ extension OptionDeclarations {
         bdev_async_discard_threads uint advanced +reef !runtime &bdev_enable_discard <0
          Background threads per device that send discards; 0 sends them inline unless bdev_async_discard is \
         set
-        +tentacle &bdev_enable_discard &bdev_async_discard_max_pending
-        bdev_async_discard_max_pending uint advanced +tentacle !runtime &bdev_async_discard_threads <0 \
+        +squid &bdev_enable_discard &bdev_async_discard_max_pending
+        bdev_async_discard_max_pending uint advanced +reef.8 !runtime &bdev_async_discard_threads <0 \
         =1000000
          Extents that may wait for a background discard; further ones are freed without it, and 0 is unlimited
+        bdev_discard_max_bytes size advanced +squid -tentacle +tentacle.5 &bdev_async_discard_max_pending \
+        =10737418240
+         Data waiting to be discarded on a device at which the OSD raises a health warning
+        bdev_debug_discard_sleep uint dev +squid -tentacle +tentacle.5
         bdev_async_discard bool advanced -reef
          Send discards from a background thread instead of inline; needs bdev_enable_discard
-        bdev_async_discard bool advanced +squid !runtime &bdev_enable_discard &bdev_async_discard_threads
+        bdev_async_discard bool advanced +reef.8 !runtime &bdev_enable_discard &bdev_async_discard_threads
          Send discards from a background thread instead of inline; needs bdev_enable_discard
         bdev_flock_retry_interval float advanced =0.1
          Seconds between attempts to lock a block device that another process, such as udev, has locked
@@ -76,13 +80,21 @@ extension OptionDeclarations {
         cannot read it
         bluefs_allocator str dev |bitmap |stupid |avl |hybrid =hybrid
         +reef |bitmap |stupid |avl |btree |hybrid
-        +tentacle |bitmap |stupid |avl |btree |hybrid |hybrid_btree2
+        +reef.8 |bitmap |stupid |avl |btree |hybrid |hybrid_btree2
         bluefs_log_replay_check_allocations bool advanced =true
          Detect extents that are allocated or freed twice while BlueFS replays its journal at mount
         bluefs_replay_recovery bool dev
         bluefs_replay_recovery_disable_compact bool advanced
          Never compact the BlueFS journal, to leave it untouched while a corrupt OSD is being recovered
         bluefs_check_for_zeros bool dev !runtime &bluestore_retry_disk_reads
+        bluefs_spillover_cleaner bool advanced +tentacle.5 !runtime &bluefs_spillover_idle_time \
+        &bluefs_spillover_cleaner_work_ratio
+         Move BlueFS files that have spilled to the slow device back in the background
+        bluefs_spillover_idle_time uint advanced +tentacle.5 !runtime &bluefs_spillover_cleaner =1200
+         Seconds between two searches for BlueFS files that have spilled to the slow device
+        bluefs_spillover_cleaner_work_ratio float advanced +tentacle.5 !runtime <0.01 >1 =0.1
+         Share of its time that the thread which moves spilled BlueFS files may work
+        bluefs_debug_force_slow bool dev +tentacle.5 !runtime
         bluefs_check_volume_selector_on_mount bool dev +tentacle !runtime
         bluefs_check_volume_selector_on_umount bool dev -tentacle !runtime
         bluefs_check_volume_selector_often bool dev !startup &bluefs_check_volume_selector_on_umount
@@ -110,12 +122,12 @@ extension OptionDeclarations {
         bluestore_use_ebd bool advanced +tentacle &osd_extblkdev_plugins =true
          Load extended block device plugins, such as VDO's, and check that the OSD's device still has its \
         plugin
-        bluestore_bdev_label_multi bool advanced +tentacle !create =true
+        bluestore_bdev_label_multi bool advanced +squid !create =true
          Write copies of the label at several offsets of a new OSD's main device, so that it survives an \
         overwrite
-        bluestore_bdev_label_require_all bool advanced +tentacle !runtime &bluestore_bdev_label_multi =true
+        bluestore_bdev_label_require_all bool advanced +squid !runtime &bluestore_bdev_label_multi =true
          Refuse to start an OSD unless every copy of its device label is intact
-        bluestore_bdev_label_multi_upgrade bool advanced +tentacle !startup
+        bluestore_bdev_label_multi_upgrade bool advanced +squid !startup
          Let a BlueStore repair add label copies to a main device that has only one label
         bluestore_block_preallocate_file bool dev !create
         bluestore_ignore_data_csum bool dev !runtime

@@ -12,6 +12,11 @@ extension OptionDeclarations {
         bluestore_cache_size_hdd size dev &bluestore_cache_size =1073741824
         bluestore_cache_size_ssd size dev &bluestore_cache_size =3221225472
         bluestore_cache_meta_ratio float dev &bluestore_cache_size =0.45
+        bluestore_cache_meta_evict_limit int advanced +squid -tentacle +tentacle.5 &bluestore_cache_meta_ratio =10
+         Onodes that a cache shard evicts at a time after it has shrunk; below 2, all excess ones go at once
+        bluestore_cache_meta_evict_in_autotune bool advanced +squid -tentacle +tentacle.5 \
+        &bluestore_cache_meta_evict_limit &bluestore_cache_autotune =true
+         Evict excess onodes after each autotuning step, so that an idle OSD also releases memory
         bluestore_cache_kv_ratio float dev &bluestore_cache_size =0.45
         bluestore_cache_kv_onode_ratio float dev &bluestore_cache_size =0.04
         bluestore_cache_autotune bool dev &bluestore_cache_size &bluestore_cache_meta_ratio =true
@@ -37,7 +42,8 @@ extension OptionDeclarations {
         bluestore_allocator str advanced |bitmap |stupid |avl |hybrid |zoned =hybrid
          Data structure that tracks and allocates free space on an OSD's main device
         +reef |bitmap |stupid |avl |btree |hybrid |zoned
-        +tentacle |bitmap |stupid |avl |btree |hybrid |hybrid_btree2
+        +reef.8 |bitmap |stupid |avl |btree |hybrid |zoned |hybrid_btree2
+        +squid |bitmap |stupid |avl |btree |hybrid |hybrid_btree2
         bluestore_freelist_blocks_per_key size dev =128
         bluestore_bitmapallocator_blocks_per_zone size dev =1024
         bluestore_bitmapallocator_span_size size dev =1024
@@ -108,7 +114,7 @@ extension OptionDeclarations {
         bluestore_debug_small_allocations int dev
         bluestore_debug_too_many_blobs_threshold int dev =24576
         bluestore_debug_freelist bool dev
-        bluestore_debug_prefill float dev -tentacle
+        bluestore_debug_prefill float dev -squid.1
         bluestore_debug_prefragment_max size dev =1048576
         bluestore_debug_inject_read_err bool dev
         bluestore_debug_randomize_serial_transaction int dev
@@ -118,7 +124,7 @@ extension OptionDeclarations {
         bluestore_debug_permit_any_bdev_label bool dev
         bluestore_debug_random_read_err float dev
         bluestore_debug_legacy_omap bool dev
-        bluestore_debug_inject_bug21040 bool dev -tentacle
+        bluestore_debug_inject_bug21040 bool dev -squid
         bluestore_debug_inject_csum_err_probability float dev
         bluestore_fsck_error_on_no_per_pool_stats bool advanced
          Count missing per-pool usage statistics as an fsck error instead of a warning
@@ -128,11 +134,11 @@ extension OptionDeclarations {
          Raise BLUESTORE_LEGACY_STATFS for OSDs that do not track their usage per pool
         bluestore_warn_on_spurious_read_errors bool advanced =true
          Raise BLUESTORE_SPURIOUS_READ_ERRORS when reads succeed only after a retry
-        bluestore_warn_on_free_fragmentation float basic +tentacle !runtime \
+        bluestore_warn_on_free_fragmentation float basic +squid !runtime \
         &bluestore_fragmentation_check_period =0.8
          Fragmentation score of free space, from 0 to 1, above which an OSD raises \
         BLUESTORE_FREE_FRAGMENTATION
-        bluestore_fragmentation_check_period uint basic +tentacle !runtime \
+        bluestore_fragmentation_check_period uint basic +squid !runtime \
         &bluestore_warn_on_free_fragmentation =3600
          Seconds between computations of the free-space fragmentation score; 0 turns them off
         bluestore_slow_ops_warn_lifetime uint advanced +reef &bluestore_slow_ops_warn_threshold \
@@ -156,7 +162,8 @@ extension OptionDeclarations {
         bluestore_log_collection_list_age float advanced =60
          Seconds after which listing a PG's objects is logged as slow
         bluestore_debug_enforce_settings str dev |default |hdd |ssd =default
-        bluestore_allocator_lookup_policy str advanced +tentacle |hdd_optimized |ssd_optimized |auto =auto
+        +squid -tentacle +tentacle.5 |default |hybrid |ssd
+        bluestore_allocator_lookup_policy str advanced +squid |hdd_optimized |ssd_optimized |auto =auto
          Where searches for free space begin: after the last allocation (hdd_optimized), at the device's \
         start (ssd_optimized), or by device type
         bluestore_avl_alloc_ff_max_search_count uint dev =100
@@ -164,7 +171,7 @@ extension OptionDeclarations {
         bluestore_avl_alloc_bf_threshold uint dev &bluestore_avl_alloc_bf_free_pct =131072
         bluestore_avl_alloc_bf_free_pct uint dev &bluestore_avl_alloc_bf_threshold =4
         bluestore_hybrid_alloc_mem_cap uint dev =67108864
-        bluestore_btree2_alloc_weight_factor float dev +tentacle =2
+        bluestore_btree2_alloc_weight_factor float dev +reef.8 =2
         bluestore_volume_selection_policy str dev |rocksdb_original |use_some_extra |fit_to_fast \
         =use_some_extra
         +reef |rocksdb_original |use_some_extra |use_some_extra_enforced |fit_to_fast

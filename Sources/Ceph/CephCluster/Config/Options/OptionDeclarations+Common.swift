@@ -8,7 +8,7 @@ extension OptionDeclarations {
          UUID that identifies the cluster; processes with different values refuse to work together
         public_addr addr basic !startup @mon @mds @osd @mgr
          IP address, with optional port, at which clients and monitors reach this daemon
-        ms_shutdown_timeout millisecs advanced +tentacle !runtime <1 =120000
+        ms_shutdown_timeout millisecs advanced +squid !runtime <1 =120000
          Longest time that a connection being shut down may take to send its queued messages
         public_addrv addrvec basic !startup @mon @mds @osd @mgr
          Client-facing addresses of this daemon, one per protocol, such as [v2:IP:3300,v1:IP:6789]
@@ -41,9 +41,9 @@ extension OptionDeclarations {
         lockdep_force_backtrace bool dev !startup @common &lockdep
         run_dir str advanced !startup @common &admin_socket =/var/run/ceph
          Directory for runtime files such as admin sockets
-        tmp_dir str advanced +tentacle !runtime @common &admin_socket =/tmp
+        tmp_dir str advanced +squid !runtime @common &admin_socket =/tmp
          Directory in which daemons create temporary files
-        tmp_file_template str advanced +tentacle !runtime @osd @mds @mon ~$tmp_dir/$cluster-$name.XXXXXX
+        tmp_file_template str advanced +squid !runtime @osd @mds @mon ~$tmp_dir/$cluster-$name.XXXXXX
          mkstemp pattern for the temporary files to which admin socket commands can write output
         admin_socket str advanced !startup @common ~$run_dir/$cluster-$name.asok
          Unix socket on which the process serves 'ceph daemon' commands; empty creates none
@@ -172,7 +172,7 @@ extension OptionDeclarations {
          Offload compression to Intel QuickAssist (QAT) hardware where it is present
         qat_compressor_session_max_number uint advanced +reef =256
          Size limit of the pool of QAT sessions that the compressor keeps for reuse
-        qat_compressor_busy_polling bool advanced +tentacle
+        qat_compressor_busy_polling bool advanced +squid
          Spin while waiting for QAT results, which lowers latency and costs CPU time
         uadk_compressor_enabled bool advanced +tentacle
          Offload zlib compression to an accelerator through UADK where one is present

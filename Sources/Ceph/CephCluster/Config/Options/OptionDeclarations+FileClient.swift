@@ -58,12 +58,14 @@ extension OptionDeclarations {
          Set to posix_acl to enforce POSIX ACLs in the CephFS client; empty turns ACLs off
         client_permissions bool advanced @mds_client =true
          Enforce file ownership and mode bits in the CephFS client library
-        +tentacle !runtime
+        +squid !runtime
         client_dirsize_rbytes bool advanced @mds_client =true
          Report the total size of all files under a directory as its size, instead of its entry count
         +reef !startup
         client_force_lazyio bool advanced @mds_client
          Open all files with LazyIO, which keeps caching under concurrent writers at the cost of coherence
+        +squid -tentacle !startup
+        client_inject_write_delay_secs secs dev +tentacle.5 @mds_client
         client_max_retries_on_remount_failure uint advanced @mds_client =5
          Consecutive failures of the remount that drops kernel dentries before ceph-fuse treats it as fatal
         fuse_use_invalidate_cb bool advanced @mds_client =true
@@ -114,7 +116,7 @@ extension OptionDeclarations {
          Threads that run asynchronous completions in a CephFS client
         client_quota bool advanced !runtime @mds_client =true
          Enforce CephFS directory quotas in this client
-        client_file_blockdiff_max_concurrent_object_scans uint advanced +tentacle @mds_client <1 =16
+        client_file_blockdiff_max_concurrent_object_scans uint advanced +squid @mds_client <1 =16
          Objects examined in parallel to find the blocks of a file that differ between two snapshots
         client_shutdown_timeout secs advanced !runtime @mds_client #client <0 =30
          How long an unmounting client waits for its MDS sessions to close; 0 waits forever

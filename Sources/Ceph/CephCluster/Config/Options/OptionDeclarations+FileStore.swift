@@ -199,8 +199,8 @@ extension OptionDeclarations {
          Space-separated manager modules enabled when a cluster is created; later changes have no effect
         +reef @mon @common @mgr
         +tentacle =iostat nfs nvmeof
-        mgr_module_load_delay millisecs dev +tentacle !runtime @mgr &mgr_module_load_delay_name
-        mgr_module_load_delay_name str dev +tentacle !runtime @mgr &mgr_module_load_delay
-        mgr_module_load_expiration millisecs dev +tentacle !runtime @mgr =20000
+        mgr_module_load_delay millisecs dev +squid !runtime @mgr &mgr_module_load_delay_name
+        mgr_module_load_delay_name str dev +squid !runtime @mgr &mgr_module_load_delay
+        mgr_module_load_expiration millisecs dev +squid !runtime @mgr =20000
         """
 }

@@ -12,9 +12,24 @@ extension OptionDeclarations {
          Most keys that one S3 DeleteObjects request may list
         rgw_website_routing_rules_max_num int advanced @rgw =50
          Most redirect rules that RGW accepts in a bucket's website configuration
-        rgw_disable_s3select bool advanced +tentacle @rgw
+        rgw_disable_s3select bool advanced +squid @rgw
          Refuse S3 Select (SelectObjectContent) requests
-        rgw_parquet_buffer_size size advanced +tentacle @rgw =16777216
+        +squid -tentacle =true
+        rgw_d4n_host str advanced +squid -tentacle !startup @rgw =127.0.0.1
+         Host of the directory service of the D4N cache
+        rgw_d4n_port int advanced +squid -tentacle !startup @rgw =6379
+         Port of the directory service of the D4N cache
+        rgw_gcors_allow_origins str advanced +tentacle.5 @rgw
+         Origins that CORS responses allow for all buckets
+        rgw_gcors_allow_headers str advanced +tentacle.5 @rgw
+         Request headers that CORS preflight responses allow for all buckets
+        rgw_gcors_allow_methods str advanced +tentacle.5 @rgw
+         Methods that CORS responses allow for all buckets
+        rgw_gcors_expose_headers str advanced +tentacle.5 @rgw
+         Response headers that CORS responses expose to scripts for all buckets
+        rgw_copious_policy_logging bool advanced +tentacle.5 !runtime @rgw
+         Log every step in the evaluation of access policies
+        rgw_parquet_buffer_size size advanced +squid @rgw =16777216
          Read buffer that S3 Select uses for Parquet objects
         rgw_rados_tracing bool advanced @rgw
          Load the LTTng tracepoints in RGW's RADOS layer
@@ -64,7 +79,7 @@ extension OptionDeclarations {
          Cache user, bucket and other metadata in the gateway's memory
         rgw_cache_lru_size int advanced @rgw &rgw_cache_enabled =10000
          Entries that the gateway's metadata cache holds before it evicts the least recently used
-        +tentacle =25000
+        +squid =25000
         rgw_socket_path str advanced -reef @rgw &rgw_fcgi_socket_backlog
          Unix socket on which the FastCGI frontend listens
         rgw_host str advanced -reef @rgw &rgw_port &rgw_fcgi_socket_backlog

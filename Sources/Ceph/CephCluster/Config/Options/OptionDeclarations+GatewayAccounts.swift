@@ -53,13 +53,19 @@ extension OptionDeclarations {
          Comma-separated Keystone roles, one of which a user needs to access the gateway
         rgw_keystone_accepted_admin_roles str advanced @rgw
          Comma-separated Keystone roles that make a user an RGW administrator
-        rgw_keystone_accepted_reader_roles str advanced +tentacle @rgw
+        rgw_keystone_accepted_reader_roles str advanced +squid @rgw
          Comma-separated Keystone roles that, if also listed as admin roles, give read-only access to \
         everything
         rgw_keystone_token_cache_size int advanced @rgw =10000
          Validated Keystone tokens that each gateway caches
         rgw_keystone_verify_ssl bool advanced @rgw =true
          Check the TLS certificate of the Keystone server
+        rgw_keystone_scope_enabled bool advanced +squid -tentacle +tentacle.5 @rgw
+         Add the Keystone project, domain and roles of a request to the operations log
+        rgw_keystone_scope_include_user bool advanced +squid -tentacle +tentacle.5 @rgw
+         Log the names of Keystone identities, and not only their ids
+        rgw_keystone_scope_include_roles bool advanced +squid -tentacle +tentacle.5 @rgw =true
+         Log the Keystone roles of a request along with its scope
         rgw_keystone_implicit_tenants str advanced @rgw |false |true |swift |s3 |both |0 |1 |none =false
          APIs for which each Keystone project gets its own RGW tenant, and so its own bucket namespace
         rgw_cross_domain_policy str advanced @rgw =<allow-access-from domain="*" secure="false" />
@@ -72,7 +78,7 @@ extension OptionDeclarations {
         rgw_s3_auth_order str advanced @rgw =sts, external, local
          Sequence in which S3 credentials are tried with STS, external services (Keystone, LDAP) and local \
         users
-        rgw_s3_auth_disable_signature_url bool advanced +tentacle @rgw
+        rgw_s3_auth_disable_signature_url bool advanced +squid @rgw
          Reject S3 requests that use presigned URLs
         rgw_barbican_url str advanced @rgw
          Base URL of the OpenStack Barbican service that holds SSE-KMS keys

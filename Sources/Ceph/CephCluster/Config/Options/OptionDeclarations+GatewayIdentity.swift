@@ -11,7 +11,7 @@ extension OptionDeclarations {
          Former number of librados connections per gateway; current releases do not read it
         rgw_verify_ssl bool advanced @rgw &rgw_keystone_verify_ssl =true
          Check TLS certificates when the gateway makes HTTPS requests, such as to other zones
-        rgw_enable_jwks_url_verification bool advanced +tentacle @rgw
+        rgw_enable_jwks_url_verification bool advanced +reef.8 @rgw
          Match an OIDC provider's thumbprints against its JWKS endpoint's TLS certificate instead of its \
         signing certificates
         rgw_nfs_lru_lanes int advanced @rgw =5
@@ -128,7 +128,7 @@ extension OptionDeclarations {
         rgw_gc_max_objs int advanced @rgw &rgw_gc_obj_min_wait &rgw_gc_processor_max_time \
         &rgw_gc_processor_period &rgw_gc_max_concurrent_io =32
          Shards of the garbage collection queue; do not change it on a zone in use
-        +tentacle !startup
+        +squid !startup
         rgw_gc_obj_min_wait int advanced @rgw &rgw_gc_max_objs &rgw_gc_processor_max_time \
         &rgw_gc_processor_period &rgw_gc_max_concurrent_io =7200
          Seconds that the data of a deleted or overwritten object is kept, so that running reads can finish

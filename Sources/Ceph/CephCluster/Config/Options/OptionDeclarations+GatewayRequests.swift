@@ -91,9 +91,9 @@ extension OptionDeclarations {
          Object limit across all buckets that new users get; negative sets none
         rgw_user_default_quota_max_size int basic @rgw =-1
          Limit in bytes across all buckets that new users get; negative sets none
-        rgw_account_default_quota_max_objects int basic +tentacle @rgw =-1
+        rgw_account_default_quota_max_objects int basic +squid @rgw =-1
          Object limit across all buckets that new accounts get; negative sets none
-        rgw_account_default_quota_max_size int basic +tentacle @rgw =-1
+        rgw_account_default_quota_max_size int basic +squid @rgw =-1
          Limit in bytes across all buckets that new accounts get; negative sets none
         rgw_multipart_min_part_size size advanced @rgw =5242880
          Smallest part, other than the last, with which a multipart upload can be completed

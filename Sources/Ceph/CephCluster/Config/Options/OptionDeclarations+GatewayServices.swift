@@ -34,8 +34,8 @@ extension OptionDeclarations {
         rgw_sync_data_inject_err_probability float dev @rgw
         rgw_sync_meta_inject_err_probability float dev @rgw
         rgw_sync_data_full_inject_err_probability float dev +reef @rgw
-        rgw_inject_delay_sec float dev +tentacle @rgw &rgw_inject_delay_pattern
-        rgw_inject_delay_pattern str dev +tentacle !runtime @rgw &rgw_inject_delay_sec
+        rgw_inject_delay_sec float dev +squid @rgw &rgw_inject_delay_pattern
+        rgw_inject_delay_pattern str dev +squid !runtime @rgw &rgw_inject_delay_sec
         rgw_sync_trace_history_size size advanced @rgw =4096
          Number of finished sync tasks kept for the 'sync trace history' admin socket command
         rgw_sync_trace_per_node_log_size int advanced @rgw =32
@@ -60,7 +60,7 @@ extension OptionDeclarations {
          Shards of the queue of buckets that wait for resharding
         rgw_reshard_bucket_lock_duration uint advanced @rgw @rgw #performance <30 =360
          Seconds that a resharding lock on a bucket lasts unless its holder renews it
-        rgw_debug_inject_latency_bi_unlink uint dev +tentacle @rgw
+        rgw_debug_inject_latency_bi_unlink uint dev +squid @rgw
         rgw_reshard_progress_judge_interval uint dev +tentacle @rgw =120
         rgw_reshard_progress_judge_ratio float dev +tentacle @rgw &rgw_reshard_progress_judge_interval =0.5
         rgw_reshardlog_threshold uint dev +tentacle @rgw @osd &rgw_reshard_progress_judge_interval =30000
@@ -77,6 +77,11 @@ extension OptionDeclarations {
         with a trusted proxy
         rgw_crypt_require_ssl bool advanced @rgw =true
          Reject server-side encryption requests that do not arrive over HTTPS
+        rgw_crypt_sse_algorithm str advanced +tentacle.5 @rgw &rgw_crypt_require_ssl |aes-256-cbc \
+        |aes-256-gcm =aes-256-cbc
+         Cipher with which the gateway encrypts new objects
+        rgw_s3_block_sse_c_by_default bool advanced +squid -tentacle @rgw
+         Make new buckets refuse uploads that are encrypted with the client's own key
         rgw_crypt_default_encryption_key str dev @rgw
         rgw_crypt_s3_kms_backend str advanced @rgw |barbican |vault |testing |kmip =barbican
          Key management service from which RGW gets SSE-KMS keys
@@ -177,7 +182,7 @@ extension OptionDeclarations {
          URL to announce in generated torrents when rgw_torrent_tracker is empty
         rgw_torrent_sha_unit size advanced @rgw =524288
          Piece length of generated torrents; each piece gets one SHA-1 hash
-        rgw_torrent_max_size size advanced +tentacle @rgw &rgw_torrent_flag =5368709120
+        rgw_torrent_max_size size advanced +squid @rgw &rgw_torrent_flag =5368709120
          Object size above which no torrent metadata is generated
         rgw_dynamic_resharding bool basic @rgw &rgw_max_objs_per_shard &rgw_max_dynamic_shards =true
          Reshard a bucket's index automatically when its shards exceed rgw_max_objs_per_shard
@@ -204,6 +209,6 @@ extension OptionDeclarations {
          Former URL path of the Security Token Service API; current releases do not read it
         rgw_sts_key str advanced @rgw =sts
          Secret that encrypts STS session tokens; all gateways that accept the tokens need the same one
-        +tentacle =
+        +squid =
         """
 }

@@ -6,10 +6,10 @@ extension OptionDeclarations {
          Accept temporary credentials from the Security Token Service in S3 requests
         rgw_sts_max_session_duration uint advanced @rgw =43200
          Longest lifetime in seconds that GetSessionToken grants to temporary credentials
-        +tentacle &rgw_sts_min_session_duration
+        +squid &rgw_sts_min_session_duration
         rgw_sts_min_session_duration uint advanced @rgw =900
          Shortest lifetime in seconds that a client may request when it assumes a role
-        +tentacle &rgw_sts_max_session_duration
+        +squid &rgw_sts_max_session_duration
         rgw_max_listing_results uint advanced @rgw @rgw <1 >100000 =1000
          Most entries that one page of a listing returns, whatever the client asks for
         +tentacle =5000
@@ -91,7 +91,7 @@ extension OptionDeclarations {
          Storage driver that holds the configuration of realms, zonegroups and zones
         rgw_filter str advanced +reef @rgw |none |base |trace =none
          Experimental layer to stack on top of the gateway's storage driver
-        +tentacle |none |base |d4n |posix
+        +squid |none |base |d4n |posix
         dbstore_db_dir str advanced +reef @rgw =/var/lib/ceph/radosgw
          Directory for the SQLite files of RGW's dbstore driver
         dbstore_db_name_prefix str advanced +reef @rgw =dbstore
@@ -115,21 +115,21 @@ extension OptionDeclarations {
          Network endpoint of the Motr high-availability agent to connect to
         motr_tracing_enabled bool advanced +reef @rgw
          Turn on the Motr client library's own trace output
-        rgw_posix_base_path str advanced +tentacle @rgw =/tmp/rgw_posix_driver
+        rgw_posix_base_path str advanced +squid @rgw =/tmp/rgw_posix_driver
          Directory whose subdirectories RGW's POSIX driver serves as buckets
-        rgw_posix_database_root str advanced +tentacle @rgw =/var/lib/ceph/radosgw
+        rgw_posix_database_root str advanced +squid @rgw =/var/lib/ceph/radosgw
          Directory for the LMDB databases in which the POSIX driver caches bucket listings
-        rgw_posix_cache_max_buckets int advanced +tentacle @rgw =100
+        rgw_posix_cache_max_buckets int advanced +squid @rgw =100
          Buckets whose sorted listings the POSIX driver keeps cached
-        rgw_posix_cache_lanes int advanced +tentacle @rgw =3
+        rgw_posix_cache_lanes int advanced +squid @rgw =3
          Independently locked LRU lists in the POSIX driver's listing cache
-        rgw_posix_cache_partitions int advanced +tentacle @rgw =3
+        rgw_posix_cache_partitions int advanced +squid @rgw =3
          Independently locked partitions of the lookup table in the POSIX driver's listing cache
-        rgw_posix_cache_lmdb_count int advanced +tentacle @rgw =3
+        rgw_posix_cache_lmdb_count int advanced +squid @rgw =3
          LMDB environments over which the POSIX driver spreads cached listings
         rgw_luarocks_location str advanced !startup @rgw =/tmp/luarocks
          Directory into which the gateway installs the allowed LuaRocks packages for its scripts
-        +tentacle =/tmp/rgw_luarocks/$name
+        +squid =/tmp/rgw_luarocks/$name
         rgwlc_auto_session_clear bool advanced +reef @rgw =true
          Treat a bucket's lifecycle run that has not finished in two days as abandoned, so that it can start \
         again
@@ -149,27 +149,27 @@ extension OptionDeclarations {
          HOST:PORT of the Redis server that holds D4N's directory of cached data
         rgw_d4n_cache_cleaning_interval int advanced +tentacle !startup @rgw =1000
          Seconds that written objects stay in the D4N cache before they are flushed to the backend
-        rgw_topic_persistency_time_to_live uint advanced +tentacle !startup @rgw
+        rgw_topic_persistency_time_to_live uint advanced +squid !startup @rgw
          Seconds before an undelivered persistent notification is dropped, unless its topic overrides it; 0 \
         keeps it forever
-        rgw_topic_persistency_max_retries uint advanced +tentacle !startup @rgw
+        rgw_topic_persistency_max_retries uint advanced +squid !startup @rgw
          Delivery retries before a persistent notification is dropped, unless its topic overrides it; 0 is \
         unlimited
-        rgw_topic_persistency_sleep_duration uint advanced +tentacle !startup @rgw
+        rgw_topic_persistency_sleep_duration uint advanced +squid !startup @rgw
          Minimum seconds between delivery attempts of a persistent notification, unless its topic overrides it
-        rgw_lua_max_memory_per_state uint advanced +tentacle @rgw =128000
+        rgw_lua_max_memory_per_state uint advanced +squid @rgw =128000
          Bytes of memory that one running Lua script may allocate; 0 is unlimited
         rgw_topic_require_publish_policy bool basic +squid @rgw
          Let only its owner publish to a notification topic that has no policy, instead of everyone
-        rgw_user_counters_cache bool dev +tentacle @rgw &rgw_user_counters_cache_size
-        rgw_user_counters_cache_size uint advanced +tentacle @rgw &rgw_user_counters_cache =10000
+        rgw_user_counters_cache bool dev +squid @rgw &rgw_user_counters_cache_size
+        rgw_user_counters_cache_size uint advanced +squid @rgw &rgw_user_counters_cache =10000
          Users for which the gateway keeps labeled perf counters when rgw_user_counters_cache is on
-        rgw_bucket_counters_cache bool dev +tentacle @rgw &rgw_bucket_counters_cache_size
-        rgw_bucket_counters_cache_size uint advanced +tentacle @rgw &rgw_bucket_counters_cache =10000
+        rgw_bucket_counters_cache bool dev +squid @rgw &rgw_bucket_counters_cache_size
+        rgw_bucket_counters_cache_size uint advanced +squid @rgw &rgw_bucket_counters_cache =10000
          Buckets for which the gateway keeps labeled perf counters when rgw_bucket_counters_cache is on
         rgw_kafka_connection_idle uint advanced +reef @rgw =300
          Seconds without traffic after which RGW closes a connection to a Kafka broker
-        rgw_kafka_sleep_timeout uint advanced +tentacle @rgw =10
+        rgw_kafka_sleep_timeout uint advanced +squid @rgw =10
          Milliseconds that RGW's Kafka thread waits for acknowledgments in each poll; also scales its idle \
         sleep
         rgw_kafka_message_timeout uint advanced +reef @rgw =5000

@@ -11,46 +11,54 @@ extension OptionDeclarations {
         mgr_stats_period int basic @mgr =5
          Seconds between the performance reports that each daemon sends to the manager
         +reef @mgr @common
-        mgr_stats_period_autotune bool basic +tentacle @mgr &mgr_stats_period =true
+        mgr_stats_period_autotune bool basic +squid @mgr &mgr_stats_period =true
          Let the manager lengthen mgr_stats_period while it cannot keep up with the reports
-        mgr_stats_period_autotune_queue_threshold int advanced +tentacle @mgr &mgr_stats_period =100
+        mgr_stats_period_autotune_queue_threshold int advanced +squid @mgr &mgr_stats_period =100
          Number of messages queued in the manager above which it lengthens mgr_stats_period
         mgr_client_bytes size dev @mgr =134217728
+        +squid -tentacle &mgr_client_messages
         mgr_client_messages uint dev @mgr =512
+        +squid -tentacle &mgr_client_bytes
         mgr_osd_bytes size dev @mgr =536870912
+        +squid -tentacle &mgr_osd_messages
         mgr_osd_messages uint dev @mgr =8192
+        +squid -tentacle &mgr_osd_bytes &mgr_stats_period_autotune_queue_threshold
         mgr_mds_bytes size dev @mgr =134217728
+        +squid -tentacle &mgr_mds_messages
         mgr_mds_messages uint dev @mgr =128
+        +squid -tentacle &mgr_mds_bytes &mgr_stats_period_autotune_queue_threshold
         mgr_mon_bytes size dev @mgr =134217728
+        +squid -tentacle &mgr_mon_messages
         mgr_mon_messages uint dev @mgr =128
+        +squid -tentacle &mgr_mon_bytes &mgr_stats_period_autotune_queue_threshold
         mgr_connect_retry_interval float dev @common =1
          Least number of seconds between attempts to connect to the active manager
         mgr_service_beacon_grace float advanced @mgr =60
          Seconds of silence after which a daemon such as RGW is dropped from the service map
         mgr_client_service_daemon_unregister_timeout float dev =1
-        mgr_enable_op_tracker bool advanced +tentacle =true
+        mgr_enable_op_tracker bool advanced +squid =true
          Track requests in the manager, for 'dump_ops_in_flight' and 'dump_historic_ops'
-        mgr_num_op_tracker_shard uint advanced +tentacle =32
+        mgr_num_op_tracker_shard uint advanced +squid =32
          Number of independently locked lists in which the manager tracks requests in flight
-        mgr_op_complaint_time float advanced +tentacle =30
+        mgr_op_complaint_time float advanced +squid =30
          Seconds after which an unfinished manager request counts as slow
-        mgr_op_log_threshold int advanced +tentacle =5
+        mgr_op_log_threshold int advanced +squid =5
          Most slow requests that the manager lists individually in one report
-        mgr_op_history_size uint advanced +tentacle =20
+        mgr_op_history_size uint advanced +squid =20
          Number of finished manager requests kept for 'dump_historic_ops'
-        mgr_op_history_duration uint advanced +tentacle =600
+        mgr_op_history_duration uint advanced +squid =600
          Seconds that a finished manager request stays in 'dump_historic_ops'
-        mgr_op_history_slow_op_size uint advanced +tentacle =20
+        mgr_op_history_slow_op_size uint advanced +squid =20
          Number of finished manager requests kept for 'dump_historic_slow_ops'
-        mgr_op_history_slow_op_threshold float advanced +tentacle =10
+        mgr_op_history_slow_op_threshold float advanced +squid =10
          Duration, in seconds, from which a finished manager request is kept for 'dump_historic_slow_ops'
         mgr_debug_aggressive_pg_num_changes bool dev @mgr
         mon_mgr_digest_period int dev @mon =5
          Seconds between the health and monitor status digests that a monitor sends to the manager
         mon_down_mkfs_grace secs advanced @mon =60
          Time after the cluster's creation during which missing monitors do not raise MON_DOWN
-        +tentacle !runtime
-        mon_down_added_grace secs advanced +tentacle !runtime @mon =180
+        +squid !runtime
+        mon_down_added_grace secs advanced +squid !runtime @mon =180
          Time after a monitor is added to the monmap during which its absence does not raise MON_DOWN
         mon_down_uptime_grace secs advanced +reef !runtime @mon =60
          Time after the leader's own start during which missing monitors do not raise MON_DOWN
@@ -107,23 +115,24 @@ extension OptionDeclarations {
          Time after which libcephsqlite's lock on a database expires unless it is renewed
         cephsqlite_blocklist_dead_locker bool advanced #client =true
          Blocklist the previous holder of an expired database lock, so that it cannot corrupt the database
+        cephsqlite_inject_stat_error_probability float dev +tentacle.5 #client
         crimson_osd_obc_lru_size uint advanced =10
          Number of object contexts that a Crimson OSD keeps in each of its caches
         +reef @osd
-        +tentacle =512
+        +squid =512
         crimson_osd_scheduler_concurrency uint advanced
          Number of operations that a Crimson OSD's scheduler admits at once; 0 for no limit
         +reef @osd
         crimson_alien_op_num_threads uint advanced +reef !startup @osd =6
          Number of ordinary threads on which a Crimson OSD runs BlueStore
-        crimson_seastar_cpu_cores str advanced +tentacle !startup @osd
+        crimson_seastar_cpu_cores str advanced +squid !startup @osd
          CPU cores, in cpuset notation, to which a Crimson OSD pins its reactors, one on each
-        crimson_seastar_smp uint advanced +reef -tentacle !startup @osd =1
+        crimson_seastar_smp uint advanced +reef -squid !startup @osd =1
          Number of Seastar reactors, and thus cores, that a Crimson OSD uses
         crimson_alien_thread_cpu_cores str advanced +reef @osd
          CPU cores, in cpuset notation, on which a Crimson OSD runs its BlueStore threads
-        +tentacle !startup
-        crimson_seastar_num_threads uint advanced +tentacle !startup @osd <0 >32
+        +squid !startup
+        crimson_seastar_num_threads uint advanced +squid !startup @osd <0 >32
          Number of unpinned reactors that a Crimson OSD runs if crimson_seastar_cpu_cores is empty
         crimson_reactor_task_quota_ms float advanced +tentacle !startup @osd =0.5
          Milliseconds for which a Seastar reactor runs tasks before it polls for I/O
@@ -131,7 +140,7 @@ extension OptionDeclarations {
          Microseconds for which an idle Seastar reactor keeps polling before it sleeps
         crimson_reactor_io_latency_goal_ms float advanced +tentacle !startup @osd
          Disk latency in milliseconds that Seastar's I/O scheduler aims for; 0 uses Seastar's default
-        crimson_osd_stat_interval int advanced +tentacle @osd
+        crimson_osd_stat_interval int advanced +squid @osd
          Seconds between the load statistics that a Crimson OSD logs; 0 logs none
         seastore_segment_size size advanced +reef @osd =67108864
          Size of the segments that SeaStore writes sequentially and reclaims as a unit
@@ -143,9 +152,10 @@ extension OptionDeclarations {
         seastore_journal_batch_preferred_fullness float dev +reef @osd =0.95
         seastore_default_max_object_size uint dev +reef @osd =16777216
         seastore_default_object_metadata_reservation uint dev +reef @osd =16777216
-        seastore_full_integrity_check bool dev +tentacle @osd
-        seastore_max_data_allocation_size size advanced +tentacle @osd
+        seastore_full_integrity_check bool dev +squid @osd
+        seastore_max_data_allocation_size size advanced +squid @osd
          Largest extent that SeaStore allocates for object data; 0 for no limit
+        +squid -tentacle =32768
         seastore_cache_lru_size size advanced +reef @osd =67108864
          Memory for SeaStore's cache of clean extents in each reactor
         +tentacle =2147483648
@@ -162,11 +172,11 @@ extension OptionDeclarations {
          Usage of SeaStore's main tier above which cold data starts moving to the cold tier
         seastore_multiple_tiers_fast_evict_ratio float advanced +reef @osd =0.7
          Usage of SeaStore's main tier above which data moves to the cold tier at full speed
-        seastore_data_delta_based_overwrite size dev +tentacle @osd
-        seastore_disable_end_to_end_data_protection bool dev +tentacle @osd =true
+        seastore_data_delta_based_overwrite size dev +squid @osd
+        seastore_disable_end_to_end_data_protection bool dev +squid @osd =true
         bdev_type str advanced |aio |spdk |pmem |hm_smr
          Driver for BlueStore's block devices; empty detects it from the device
-        +tentacle |aio |spdk |pmem
+        +squid |aio |spdk |pmem
         bdev_stalled_read_warn_lifetime uint advanced +reef =86400
          Seconds for which a stalled read counts toward BlueStore's stalled read health warnings
         bdev_stalled_read_warn_threshold uint advanced +reef =1
@@ -188,7 +198,7 @@ extension OptionDeclarations {
         ec_extent_cache_size uint advanced +tentacle @osd =10485760
          Bytes of recently used erasure-coded stripes that each OSD shard caches for partial writes
         ec_pdw_write_mode uint dev +tentacle
-        service_unique_id str advanced +tentacle !no_mon_update !startup @common #service
+        service_unique_id str advanced +squid !no_mon_update !startup @common #service
          Identifier that a daemon publishes in its performance counters, so that metrics can tell \
         instances apart
         crimson_osd_objectstore str advanced +tentacle !create @osd |bluestore |seastore |cyanstore \

@@ -18,8 +18,8 @@ extension OptionDeclarations {
          Total size of the xattr names and values that one inode may have
         mds_cache_trim_interval secs advanced !runtime @mds =1
          Time between an MDS's rounds of trimming its cache and recalling caps
-        mds_cache_quiesce_delay millisecs dev +tentacle !runtime @mds
-        mds_cache_quiesce_splitauth bool advanced +tentacle !runtime @mds =true
+        mds_cache_quiesce_delay millisecs dev +squid !runtime @mds
+        mds_cache_quiesce_splitauth bool advanced +squid !runtime @mds =true
          Permit quiescing a subtree whose inodes are spread over several MDS ranks
         mds_cache_release_free_interval secs dev !runtime @mds =10
         mds_cache_memory_limit size basic !runtime @mds =4294967296
@@ -34,11 +34,11 @@ extension OptionDeclarations {
          Half-life, in seconds, of the counter limited by mds_cache_trim_threshold; higher trims more slowly
         mds_cache_trim_threshold size advanced !runtime @mds =262144
          Number of recently trimmed dentries at which an MDS pauses trimming its cache
-        mds_cache_quiesce_decay_rate float advanced +tentacle !runtime @mds =1
+        mds_cache_quiesce_decay_rate float advanced +squid !runtime @mds =1
          Half-life, in seconds, of the counter limited by mds_cache_quiesce_threshold
-        mds_cache_quiesce_threshold size advanced +tentacle !runtime @mds =524288
+        mds_cache_quiesce_threshold size advanced +squid !runtime @mds =524288
          Number of recently quiesced inodes at which an MDS pauses quiescing
-        mds_cache_quiesce_sleep millisecs advanced +tentacle !runtime @mds =200
+        mds_cache_quiesce_sleep millisecs advanced +squid !runtime @mds =200
          Length of the pause when mds_cache_quiesce_threshold is reached
         mds_max_file_recover uint advanced @mds =32
          Number of files whose size an MDS recovers in parallel after their writer has failed
@@ -116,21 +116,21 @@ extension OptionDeclarations {
         mds_default_dir_hash int advanced @mds =2
          Hash that assigns the names in new directories to fragments: 1 Linux dcache, 2 rjenkins
         mds_log_pause bool dev @mds
-        mds_log_event_large_threshold uint advanced +tentacle @mds <1024 =524288
+        mds_log_event_large_threshold uint advanced +squid @mds <1024 =524288
          Size in bytes from which an MDS journal event is logged and counted as large
         mds_log_skip_corrupt_events bool dev @mds
-        +tentacle !runtime
-        mds_log_skip_unbounded_events bool dev +tentacle !runtime @mds
+        +squid !runtime
+        mds_log_skip_unbounded_events bool dev +squid !runtime @mds
         mds_log_max_events int advanced @mds =-1
          Number of events in the MDS journal above which it is trimmed; -1 for no limit
         mds_log_events_per_segment int advanced @mds =1024
          Number of events after which an MDS starts a new journal segment
-        +tentacle uint advanced <1 =1024
+        +squid uint advanced <1 =1024
         mds_log_segment_size size advanced @mds
          Size of the RADOS objects of a new MDS journal; 0 uses the default file layout
         mds_log_max_segments uint advanced @mds =128
          Number of segments in the MDS journal above which the oldest are flushed and trimmed
-        +tentacle <8
+        +squid <8
         mds_log_warn_factor float advanced !runtime @mds <1 =2
          Multiple of mds_log_max_segments at which MDS_TRIM is raised
         """

@@ -45,7 +45,7 @@ extension OptionDeclarations {
         +tentacle !runtime
         mds_bal_fragment_size_max int advanced @mds =100000
          Number of entries in one directory fragment at which creating more fails with ENOSPC
-        mds_allow_batched_ops bool advanced +tentacle !runtime @mds =true
+        mds_allow_batched_ops bool advanced +reef.8 !runtime @mds =true
          Answer concurrent identical getattr or lookup requests together, taking the locks only once
         mds_bal_fragment_fast_factor float advanced @mds =1.5
          Multiple of mds_bal_split_size at which a fragment is split without the usual delay
@@ -64,7 +64,7 @@ extension OptionDeclarations {
         +tentacle !runtime
         mds_bal_min_rebalance float dev @mds =0.1
         +tentacle !runtime
-        mds_bal_overload_epochs int dev +tentacle @mds =2
+        mds_bal_overload_epochs int dev +squid @mds =2
         mds_bal_min_start float dev @mds =0.2
         +tentacle !runtime
         mds_bal_need_min float dev @mds =0.8
@@ -85,7 +85,7 @@ extension OptionDeclarations {
         mds_shutdown_check int dev @mds
         mds_thrash_exports int dev @mds
         mds_thrash_fragments int dev @mds
-        mds_allow_async_dirops bool advanced +tentacle @mds =true
+        mds_allow_async_dirops bool advanced +reef.8 @mds =true
          Grant clients the caps to create and unlink files without waiting for the MDS
         mds_dump_cache_on_map bool dev @mds
         mds_dump_cache_after_rejoin bool dev @mds
@@ -100,8 +100,8 @@ extension OptionDeclarations {
          Record a corrupt dentry in the damage table, which makes accesses to it fail
         mds_inject_rename_corrupt_dentry_first float dev !runtime @mds
         mds_inject_journal_corrupt_dentry_first float dev !runtime @mds
-        +tentacle !
-        mds_kill_shutdown_at uint dev +tentacle !runtime @mds
+        +squid !
+        mds_kill_shutdown_at uint dev +squid !runtime @mds
         mds_kill_mdstable_at int dev @mds
         mds_max_export_size size dev @mds =20971520
         mds_kill_export_at int dev @mds
@@ -219,12 +219,14 @@ extension OptionDeclarations {
          Half-life, in seconds, of the counter limited by mds_log_trim_threshold; higher trims more slowly
         mds_log_trim_upkeep_interval millisecs advanced +squid @mds =1000
          Time between an MDS's attempts to trim its journal
+        +squid -tentacle !runtime
         mds_delay_journal_replay_for_testing millisecs dev +tentacle !runtime @mds
         mds_server_dispatch_killpoint_random float dev +tentacle !runtime @mds
         mds_server_dispatch_client_request_delay millisecs dev +tentacle !runtime @mds
-        mds_log_minor_segments_per_major_segment uint advanced +tentacle @mds <4 =16
+        mds_log_minor_segments_per_major_segment uint advanced +squid @mds <4 =16
          Number of journal segments after which an MDS writes one with a subtree map, where replay can start
-        mds_file_blockdiff_max_concurrent_object_scans uint advanced +tentacle @mds <1 =16
+        +squid -tentacle <8
+        mds_file_blockdiff_max_concurrent_object_scans uint advanced +squid @mds <1 =16
          Number of objects examined in parallel to find the blocks of a file that differ between snapshots
         """
 }

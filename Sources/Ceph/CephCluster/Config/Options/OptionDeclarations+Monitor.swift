@@ -70,7 +70,7 @@ extension OptionDeclarations {
          Record uptime and downtime per pool, for 'ceph osd pool availability-status'
         nvmeof_mon_client_connect_panic secs advanced +tentacle @mon =30
          A starting NVMe-oF gateway's monitor client aborts if its first map takes longer than this
-        mon_netsplit_grace_period secs advanced +tentacle @mon =9
+        mon_netsplit_grace_period secs advanced +squid @mon =9
          How long a network partition between monitors must last before MON_NETSPLIT is raised
         pool_availability_update_interval float advanced +tentacle !runtime @mon =1
          Least number of seconds between updates of the pools' availability scores
@@ -154,7 +154,7 @@ extension OptionDeclarations {
          Number of replicas that pools get in stretch mode
         mon_stretch_pool_min_size uint dev @mon <2 >4 =2
          min_size that pools get in stretch mode while both sites are up
-        mon_stretch_max_bucket_weight_delta float dev +tentacle @mon =0.1
+        mon_stretch_max_bucket_weight_delta float dev +squid @mon =0.1
          Fraction of the lighter site's CRUSH weight by which the sites of a stretch cluster may differ
         mon_clock_drift_allowed float advanced @mon =0.05
          Seconds by which a monitor's clock may differ from the leader's before MON_CLOCK_SKEW is raised

@@ -16,7 +16,7 @@ extension OptionDeclarations {
          For tests: with mon_debug_no_require_tentacle, a new cluster requires only Reef OSDs
         mon_debug_no_require_tentacle bool dev +tentacle !cluster_create @mon
          For tests: a new cluster does not require Tentacle OSDs
-        mon_debug_no_require_quincy bool dev +quincy -tentacle !cluster_create @mon
+        mon_debug_no_require_quincy bool dev +quincy -squid !cluster_create @mon
          For tests: with mon_debug_no_require_reef, a new cluster requires only Pacific OSDs
         mon_debug_no_require_reef bool dev +reef -tentacle !cluster_create @mon
          For tests: a new cluster does not require Reef OSDs
@@ -36,7 +36,7 @@ extension OptionDeclarations {
          Start a monitor even though it was once in a quorum and has since been removed from the monmap
         mon_keyvaluedb str advanced !create @mon |leveldb |rocksdb =rocksdb
          Key-value engine for a store created by --mkfs; an existing store keeps its engine
-        +tentacle |rocksdb
+        +squid |rocksdb
         mon_debug_unsafe_allow_tier_with_nonempty_snaps bool dev @mon
          For tests: let a pool that has snapshots become a cache tier
         mon_osd_blocklist_default_expire float advanced @mon =3600
@@ -76,21 +76,21 @@ extension OptionDeclarations {
         paxos_service_trim_max_multiplier uint advanced !runtime @mon <0 =20
          Multiple of paxos_service_trim_max that one trim may reach to clear a backlog; 0 for no cap
         paxos_kill_at int dev @mon
-        mon_auth_allow_insecure_key bool advanced +tentacle !runtime @mon
+        mon_auth_allow_insecure_key bool advanced +squid !runtime @mon
          Permit creating cephx keys with a cipher that is considered insecure
-        mon_auth_emergency_allowed_ciphers str advanced +tentacle !no_mon_update !startup @mon
+        mon_auth_emergency_allowed_ciphers str advanced +squid !no_mon_update !startup @mon
          cephx ciphers to accept instead of those in the monmap, to regain access after a lockout
         auth_cluster_required str advanced =cephx
          Authentication methods (cephx, none) that daemons accept from each other
-        +tentacle !runtime
-        auth_exit_on_failure int dev +tentacle !runtime =-1
+        +squid !runtime
+        auth_exit_on_failure int dev +squid !runtime =-1
         auth_service_required str advanced =cephx
          Authentication methods (cephx, none) that daemons accept from clients
-        +tentacle !runtime
+        +squid !runtime
         auth_client_required str advanced !minimal_conf =cephx, none
          Authentication methods (cephx, none) that a client is willing to use
-        +tentacle !runtime
-        auth_supported str advanced -tentacle
+        +squid !runtime
+        auth_supported str advanced -squid.6
          Legacy setting that, if not empty, overrides all three auth_*_required options
         max_rotating_auth_attempts int advanced =10
          Number of times a starting daemon waits for its rotating service keys before it exits
@@ -114,10 +114,10 @@ extension OptionDeclarations {
          Sign msgr1 messages with the session key whenever the peer supports it
         auth_mon_ticket_ttl float advanced =259200
          Seconds for which a ticket for the monitors is valid; a client needs one to keep its global ID
-        +tentacle !runtime
+        +squid !runtime
         auth_service_ticket_ttl float advanced =3600
          Seconds for which tickets for OSDs, MDSs and managers are valid; also paces key rotation
-        +tentacle !runtime
+        +squid !runtime
         auth_allow_insecure_global_id_reclaim bool advanced &mon_warn_on_insecure_global_id_reclaim \
         &mon_warn_on_insecure_global_id_reclaim_allowed &auth_expose_insecure_global_id_reclaim =true
          Let a reconnecting client keep its global ID without showing its old ticket (CVE-2021-20288)

@@ -136,7 +136,7 @@ extension OptionDeclarations {
         osd_erasure_code_plugins str advanced !startup @mon @osd =jerasure lrc isa
          Erasure code plugins that a daemon loads at startup instead of on first use
         +reef =jerasure lrc
-        +tentacle =jerasure lrc isa
+        +squid =jerasure lrc isa
         osd_allow_recovery_below_min_size bool dev @osd =true
         osd_pool_default_flags int dev @mon
          Bit mask of flags set on every new pool

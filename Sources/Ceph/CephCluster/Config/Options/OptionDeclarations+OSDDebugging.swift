@@ -22,7 +22,7 @@ extension OptionDeclarations {
         osd_debug_deep_scrub_sleep float dev
         osd_debug_no_acting_change bool dev
         osd_debug_no_purge_strays bool dev
-        osd_skip_check_past_interval_bounds bool dev +reef
+        osd_skip_check_past_interval_bounds bool dev +reef -squid +tentacle
         osd_debug_pretend_recovery_active bool dev
         osd_enable_op_tracker bool advanced =true
          Track requests in the OSD, for 'dump_ops_in_flight', 'dump_historic_ops' and SLOW_OPS
@@ -77,25 +77,25 @@ extension OptionDeclarations {
          Seconds after which an idle thread pool worker that does not wake up counts as stuck
         threadpool_empty_queue_max_wait int advanced =2
          Seconds that an idle thread pool worker sleeps before it checks its queue again
-        leveldb_log_to_ceph_log bool advanced -tentacle =true
+        leveldb_log_to_ceph_log bool advanced -squid =true
          Write LevelDB's own messages to the daemon's log
-        leveldb_write_buffer_size size advanced -tentacle =8388608
+        leveldb_write_buffer_size size advanced -squid =8388608
          Amount of writes that LevelDB collects in memory before it writes a table file
-        leveldb_cache_size size advanced -tentacle =134217728
+        leveldb_cache_size size advanced -squid =134217728
          Memory for LevelDB's cache of uncompressed blocks
-        leveldb_block_size size advanced -tentacle
+        leveldb_block_size size advanced -squid
          Uncompressed size of the blocks in LevelDB's table files; 0 uses LevelDB's default
-        leveldb_bloom_size int advanced -tentacle
+        leveldb_bloom_size int advanced -squid
          Bits per key in LevelDB's Bloom filters; 0 writes no filters
-        leveldb_max_open_files int advanced -tentacle
+        leveldb_max_open_files int advanced -squid
          Number of files that LevelDB keeps open; 0 uses LevelDB's default
-        leveldb_compression bool advanced -tentacle =true
+        leveldb_compression bool advanced -squid =true
          Compress LevelDB's table blocks with Snappy
-        leveldb_paranoid bool advanced -tentacle
+        leveldb_paranoid bool advanced -squid
          Make LevelDB stop with an error at the first sign of corruption
-        leveldb_log str advanced -tentacle =/dev/null
+        leveldb_log str advanced -squid =/dev/null
          File for LevelDB's own messages
-        leveldb_compact_on_mount bool advanced -tentacle
+        leveldb_compact_on_mount bool advanced -squid
          Compact a whole LevelDB database each time it is opened
         rocksdb_log_to_ceph_log bool advanced =true
          Write RocksDB's own messages to the daemon's log instead of its LOG file

@@ -107,6 +107,9 @@ extension OptionDeclarations {
         |custom =high_client_ops
          Preset that sets mClock's shares for clients and recovery; custom uses osd_mclock_scheduler_*
         +reef @osd =balanced
+        osd_mclock_max_starve_time_hdd float advanced +squid -tentacle +tentacle.5 &osd_op_queue \
+        &osd_mclock_profile <0.1 >0.5 =0.25
+         Seconds for which high-priority work may keep all mClock-scheduled work waiting on a hard disk
         osd_mclock_override_recovery_settings bool advanced +reef !runtime @osd &osd_recovery_max_active_hdd \
         &osd_recovery_max_active_ssd &osd_max_backfills
          Honor changes to osd_max_backfills and osd_recovery_max_active*, which mClock otherwise reverts
@@ -161,13 +164,13 @@ extension OptionDeclarations {
         osd_recovery_sleep_hybrid float advanced !runtime &osd_recovery_sleep =0.025
          Seconds of pause between recovery operations on an HDD OSD with its journal or WAL on an SSD
         +reef @osd
-        osd_recovery_sleep_degraded float advanced +tentacle !runtime @osd
+        osd_recovery_sleep_degraded float advanced +reef.8 !runtime @osd
          Seconds of pause between recovery operations of degraded PGs; 0 uses the value for the device type
-        osd_recovery_sleep_degraded_hdd float advanced +tentacle !runtime @osd =0.1
+        osd_recovery_sleep_degraded_hdd float advanced +reef.8 !runtime @osd =0.1
          Seconds of pause between recovery operations of degraded PGs on an HDD OSD
-        osd_recovery_sleep_degraded_ssd float advanced +tentacle !runtime @osd &osd_recovery_sleep_degraded
+        osd_recovery_sleep_degraded_ssd float advanced +reef.8 !runtime @osd &osd_recovery_sleep_degraded
          Seconds of pause between recovery operations of degraded PGs on an SSD OSD
-        osd_recovery_sleep_degraded_hybrid float advanced +tentacle !runtime @osd \
+        osd_recovery_sleep_degraded_hybrid float advanced +reef.8 !runtime @osd \
         &osd_recovery_sleep_degraded =0.025
          Seconds of pause between recovery operations of degraded PGs on an HDD OSD with its WAL on an SSD
         osd_snap_trim_sleep float advanced !runtime

@@ -27,11 +27,11 @@ extension OptionDeclarations {
          Legacy limit on unacknowledged statistics reports; Ceph 18 and later do not read it
         osd_beacon_report_interval int advanced =300
          Seconds between the beacons by which an OSD shows the monitors that it is alive
-        osd_pg_stat_report_interval_max_seconds int advanced +tentacle =5
+        osd_pg_stat_report_interval_max_seconds int advanced +squid =5
          Seconds after which a PG republishes its statistics even if they are unchanged
-        osd_pg_stat_report_interval_max_epochs int advanced +tentacle =500
+        osd_pg_stat_report_interval_max_epochs int advanced +squid =500
          Number of osdmap epochs after which a PG republishes its statistics even if they are unchanged
-        osd_pg_stat_report_interval_max int advanced -tentacle =500
+        osd_pg_stat_report_interval_max int advanced -squid =500
          Number of seconds, or of osdmap epochs, after which a PG republishes unchanged statistics
         osd_max_snap_prune_intervals_per_epoch uint dev =512
         osd_default_data_pool_replay_window int advanced =45
@@ -83,7 +83,7 @@ extension OptionDeclarations {
         osd_scrub_during_recovery bool advanced
          Let an OSD start scheduled scrubs while it is recovering PGs
         +reef @osd
-        osd_debug_trim_objects bool advanced +tentacle @osd
+        osd_debug_trim_objects bool advanced +squid @osd
          Debugging switch for the trimming of snapshot clones; Ceph 20.2's OSD does not read it
         osd_repair_during_recovery bool advanced -tentacle
          Let an OSD start requested repairs while it is recovering PGs
@@ -147,7 +147,7 @@ extension OptionDeclarations {
         osd_deep_scrub_interval float advanced =604800
          Seconds between deep scrubs of a PG, which read all data and compare checksums
         +reef @osd
-        osd_deep_scrub_interval_cv float advanced +squid @osd <0 >0.4 =0.2
+        osd_deep_scrub_interval_cv float advanced +reef.8 @osd <0 >0.4 =0.2
          Random spread of deep scrub times: their standard deviation as a fraction of the interval
         osd_deep_scrub_randomize_ratio float advanced =0.15
          Probability that a scheduled scrub is made deep before that is due; Ceph 20.2 does not read it
@@ -185,14 +185,16 @@ extension OptionDeclarations {
          Seconds before a PG retries a scrub that could not start because it was trimming snapshots
         osd_scrub_retry_new_interval int advanced +tentacle @osd &osd_scrub_retry_delay <1 =10
          Seconds before a PG retries a scrub that was aborted because the PG peered again
-        osd_scrub_disable_reservation_queuing bool advanced +tentacle @osd
+        osd_scrub_disable_reservation_queuing bool advanced +squid @osd
          Make a busy replica refuse a scrub reservation at once instead of queuing it
-        osd_scrub_slow_reservation_response millisecs advanced +reef -tentacle @osd \
+        osd_scrub_slow_reservation_response millisecs advanced +reef -squid @osd \
         &osd_scrub_reservation_timeout <500 =2200
          Wait for a replica's reply to a scrub reservation after which a warning is logged
-        osd_scrub_reservation_timeout millisecs advanced +reef -tentacle @osd \
+        +reef.8 =22000
+        osd_scrub_reservation_timeout millisecs advanced +reef -squid @osd \
         &osd_scrub_slow_reservation_response <2000 =5000
          Wait for the replicas' scrub reservations after which the primary gives up the attempt
+        +reef.8 =50000
         osd_class_dir str advanced =/usr/lib/x86_64-linux-gnu/rados-classes
          Directory that holds the shared libraries of RADOS object classes
         +reef @osd =lib/x86_64-linux-gnu/rados-classes

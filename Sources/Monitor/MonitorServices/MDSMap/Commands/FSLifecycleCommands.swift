@@ -81,7 +81,7 @@ struct FSLifecycleCommands: MDSMapCommands {
         let gids = filesystem.mdsMap.info.keys
         for gid in gids { service.failDaemon(gid) }
         pending.eraseFilesystem(filesystem.fscid)
-        guard call.release >= .tentacle else { return .done() }
+        guard call.context.has(.snapshotScheduleHint) else { return .done() }
         return .done(
             "If there are active snapshot schedules associated with this file-system, you might see EIO errors in"
                 + " the mgr logs or at the snap-schedule command-line due to the missing file-system. However,"

@@ -78,7 +78,7 @@ struct PoolCreation: OSDMapComponent {
         func refusal(_ reason: String) -> CommandError {
             CommandError(.invalid, "\(reason) (--crimson specified or osd_pool_default_crimson set)")
         }
-        if wanted.isErasure, context.release < .tentacle {
+        if wanted.isErasure, context.release < .squid {
             throw refusal("crimson-osd only supports replicated pools")
         }
         guard wanted.autoscaleMode == "off" else {
@@ -247,10 +247,8 @@ struct PoolCreation: OSDMapComponent {
         pool.peeringCrushMandatoryMember = PGPool.noItem
         guard next.degradedStretchMode != 0 else { return }
         pool.peeringCrushBucketCount = next.degradedStretchMode
-        pool.peeringCrushBucketTarget = next.degradedStretchMode
-        // Only half of the sites are up.
+        // Only half of the sites are up. The size and the target stay, because a recovery would not restore them.
         pool.minSize /= 2
-        pool.size /= 2
     }
 
     /// The flags of a new pool, from the options.

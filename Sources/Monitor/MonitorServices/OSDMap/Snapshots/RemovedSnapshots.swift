@@ -153,7 +153,7 @@ final class RemovedSnapshots: OSDMapComponent {
         return taken > 0
     }
 
-    var removalConsumesID: Bool { context.release < .tentacle }
+    var removalConsumesID: Bool { context.release < .squid }
 
     /// Counts all snapshots that were purged before octopus as purged in the epoch before this one.
     func combinePurgedSnaps(into transaction: inout StoreTransaction) throws {

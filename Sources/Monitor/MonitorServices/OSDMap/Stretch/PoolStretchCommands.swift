@@ -72,12 +72,13 @@ struct PoolStretchCommands: OSDMapCommands {
     private func unstretchPool(_ call: CommandCall) throws -> RequestOutcome {
         let (number, pool, name) = try pool(call, in: next)
         guard pool.isStretchPool else { throw CommandError(.noEntry, "pool \(name) is not a stretch pool") }
-        let copies = try copies(call, of: pool)
+        // At 19.2 the pool keeps its rule and sizes.
+        let copies = try call.release >= .tentacle ? copies(call, of: pool) : nil
         withPool(number) {
             $0.peeringCrushBucketCount = 0
             $0.peeringCrushBucketTarget = 0
             $0.peeringCrushBucketBarrier = 0
-            copies.apply(to: &$0)
+            copies?.apply(to: &$0)
         }
         return .propose(
             "pool \(name) is no longer a stretch pool, all stretch values are unset successfully")
