@@ -9,6 +9,7 @@ import TestSupport
 package enum SmallStore: String, CaseIterable, Sendable {
     case pacific = "small"
     case reef = "small-reef"
+    case squid = "small-squid"
     case tentacle = "small-tentacle"
 
     package var path: String { "\(Fixtures.directory)/stores/\(rawValue)" }
@@ -17,6 +18,7 @@ package enum SmallStore: String, CaseIterable, Sendable {
         switch self {
         case .pacific: 59
         case .reef: 93
+        case .squid: 70
         case .tentacle: 103
         }
     }

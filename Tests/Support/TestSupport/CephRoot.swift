@@ -4,12 +4,14 @@ import Foundation
 /// `CEPH_TENTACLE_ROOT`. Using it requires root privileges.
 package struct CephRoot: Sendable {
     package let path: String
-    /// The release name: `reef` or `tentacle`.
+    /// The release name: `reef`, `squid` or `tentacle`.
     package let release: String
 
     package static let reef = CephRoot(release: "reef")
     package static let tentacle = CephRoot(release: "tentacle")
-    /// The roots that the environment names.
+    /// `CEPH_SQUID_ROOT`: a root of 20.2 whose `ceph-mon`, `ceph-authtool` and `monmaptool` are those of 19.2, which Debian lacks.
+    package static let squid = CephRoot(release: "squid")
+    /// The roots that the environment names, and in which all programs are of one release.
     package static let all = [reef, tentacle].compactMap { $0 }
 
     package init(path: String, release: String) { (self.path, self.release) = (path, release) }
@@ -34,6 +36,15 @@ package struct CephRoot: Sendable {
         // Use the full path, because monitors are started without a shell.
         let program = Program.installed("unshare") ?? "unshare"
         return [program, "--mount", "--propagation", "private", "sh", "-c", script, path, temporary] + words
+    }
+
+    /// The start of a command that takes this root's `ceph-mon` for the installed one, and so follows its point release.
+    func launcher(in directory: TemporaryDirectory) throws -> [String] {
+        let version = try run(["ceph-mon", "--version"]).text.trimmingCharacters(in: .newlines)
+        let script = Data("#!/bin/sh\necho '\(version)'\n".utf8)
+        _ = FileManager.default.createFile(
+            atPath: "\(directory.path)/ceph-mon", contents: script, attributes: [.posixPermissions: 0o755])
+        return [Program.installed("env") ?? "env", "PATH=\(directory.path)"]
     }
 
     package func run(_ words: [String], limit: Double = 60) throws -> ProgramResult {

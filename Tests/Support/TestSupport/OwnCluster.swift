@@ -60,6 +60,7 @@ package final class OwnCluster {
         harness = try ClusterHarness(
             in: directory, fsid: fsid, addresses: addresses, engine: engine, authentication: authentication,
             options: "mon_initial_members = \(names.joined(separator: ","))\n\(options)", root: root)
+        if let root, root.release == "squid" { launcher = try root.launcher(in: directory) }
         try harness.makeKeyring(setup?.authtoolArguments ?? [])
         try harness.makeMonMap(zip(names, addresses).map { ($0, $1) }, setup?.monmaptoolArguments ?? [])
         for name in names { try makeStore(name) }
@@ -74,6 +75,8 @@ package final class OwnCluster {
     }
 
     private let environment: [String: String]
+    /// The words before the path of swift-ceph-mon.
+    private var launcher: [String] = []
     private let network: NetworkLab?
     private let originalRoot: CephRoot?
     private let root: CephRoot?
@@ -81,7 +84,7 @@ package final class OwnCluster {
 
     /// The command that runs a monitor's program.
     private func program(_ name: String) -> [String] {
-        guard originals.contains(name) else { return [Self.executable] }
+        guard originals.contains(name) else { return launcher + [Self.executable] }
         return originalRoot?.command(["ceph-mon"]) ?? [Program.installed("ceph-mon") ?? "ceph-mon"]
     }
 

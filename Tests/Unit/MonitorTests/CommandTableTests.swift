@@ -10,7 +10,7 @@ import Testing
 @testable import Monitor
 @testable import MonitorServices
 
-/// The command table, compared with `get_command_descriptions` of Ceph 16.2.15, 18.2.7 and 20.2.4. The help texts are
+/// The command table, compared with `get_command_descriptions` of Ceph 16.2.15, 18.2.7, 19.2.9 and 20.2.4. The help texts are
 /// blank in the fixtures and are not compared.
 @Suite struct CommandTableTests {
     /// The descriptions as they are written, without their numbers.
@@ -38,6 +38,21 @@ import Testing
             break
         }
         #expect(own.count == real.count)
+    }
+
+    /// Backported commands come last, so the order is not compared.
+    @Test func `a cluster of 19.2.9 has the commands of that ceph-mon`() throws {
+        let (monitor, _) = try TestEnvironment.newCluster(release: .squid)
+        try monitor.run(
+            "mon feature set", ["feature_name": "cephx_auth_aes256k", "yes_i_really_mean_it": .bool(true)])
+        monitor.installedVersion = ProgramVersion(number: "19.2.9", commit: "abc", release: .squid)
+        monitor.chooseVersion()
+        let reply = try monitor.ask("get_command_descriptions").output.cephText
+        let own = descriptions(reply.replacing(/"help":"[^"]*"/, with: #""help":"""#))
+        let real = descriptions(
+            String(decoding: try Fixtures.data("commands/descriptions-squid.json"), as: UTF8.self))
+        #expect(real.count > 340)
+        #expect(Set(own).symmetricDifference(real) == [])
     }
 
     /// `ceph -h` omits commands without help.

@@ -23,7 +23,7 @@ struct BlameTests {
         }
     }
 
-    @Test(arguments: ["small", "small-reef", "small-tentacle"])
+    @Test(arguments: ["small", "small-reef", "small-squid", "small-tentacle"])
     func `The command that made a change is named`(_ store: String) throws {
         #expect(try told("flag noout", store) == ["flag unset → set: admin: ceph osd set noout"])
         #expect(
@@ -41,7 +41,7 @@ struct BlameTests {
     }
 
     /// In the store `small`, the monitor exited before this command's audit line was committed.
-    @Test(arguments: ["small-reef", "small-tentacle"])
+    @Test(arguments: ["small-reef", "small-squid", "small-tentacle"])
     func `The command that created a key is named`(_ store: String) throws {
         #expect(
             try told("auth client.rbd mon", store) == [

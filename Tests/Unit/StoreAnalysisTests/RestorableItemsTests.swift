@@ -20,7 +20,7 @@ struct RestorableItemsTests {
         return commands(thing).split(separator: "\n").filter { !$0.hasPrefix("#") }.map(String.init)
     }
 
-    @Test(arguments: ["small", "small-reef", "small-tentacle"])
+    @Test(arguments: ["small", "small-reef", "small-squid", "small-tentacle"])
     func `A removed key is restored with its secret, which the list does not show`(_ store: String) throws {
         let before = try RecordedMoments.before("auth", "6", in: store)
         let lost = try RestorableItems(before: before, now: RecordedMoments.newest(store))

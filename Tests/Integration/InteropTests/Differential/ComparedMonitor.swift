@@ -70,7 +70,7 @@ final class ComparedMonitor {
     }
 
     /// The features of the simulated daemons.
-    var features: CephFeatures { release >= .tentacle ? .tentacle : release >= .reef ? .reef : .all }
+    var features: CephFeatures { .all(of: release) }
 
     /// A new global id, nonce or sequence number for a simulated daemon. Both sides draw the same numbers.
     func nextNumber() -> UInt32 {

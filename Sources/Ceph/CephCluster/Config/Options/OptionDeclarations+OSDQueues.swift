@@ -107,7 +107,7 @@ extension OptionDeclarations {
         |custom =high_client_ops
          Preset that sets mClock's shares for clients and recovery; custom uses osd_mclock_scheduler_*
         +reef @osd =balanced
-        osd_mclock_max_starve_time_hdd float advanced +squid -tentacle +tentacle.5 &osd_op_queue \
+        osd_mclock_max_starve_time_hdd float advanced +squid -tentacle +tentacle.5 @osd &osd_op_queue \
         &osd_mclock_profile <0.1 >0.5 =0.25
          Seconds for which high-priority work may keep all mClock-scheduled work waiting on a hard disk
         osd_mclock_override_recovery_settings bool advanced +reef !runtime @osd &osd_recovery_max_active_hdd \
