@@ -9,8 +9,8 @@ struct ProfileFields {
     /// Whether a profile can set the number of failure domains and the chunks in each, as it can since squid.
     private var countsDomains: Bool { release >= .squid }
 
-    /// The default jerasure technique. Up to 18 there is none, so every profile must name one.
-    var standardTechnique: String { countsDomains ? "reed_sol_van" : "" }
+    /// The default jerasure technique. Before 20.2 there is none, so every profile must name one.
+    var standardTechnique: String { release >= .tentacle ? "reed_sol_van" : "" }
 
     init(_ profile: CephMap<String, String>, release: CephRelease) {
         self.profile = profile
