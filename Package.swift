@@ -363,7 +363,7 @@ let package = Package(
         .testTarget(
             name: "StoreAnalysisTests",
             dependencies: [
-                "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "ClusterFounding",
+                "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "ClusterFounding",
                 "DamagedStores", "MonitorStore",
                 "SeededRandom", "StoreAnalysis", "TestSupport", nio,
             ], path: "Tests/Unit/StoreAnalysisTests"),

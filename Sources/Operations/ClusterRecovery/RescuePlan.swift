@@ -2,6 +2,7 @@ import CephCluster
 import CephEncoding
 import CephInstallation
 import FoundationEssentials
+import NIOCore
 import StoreAnalysis
 import SystemSupport
 
@@ -22,6 +23,9 @@ package struct RescuePlan {
         inputs.members = Self.parse(members, dataDirectory: dataDirectory)
         inputs.now = UTime(seconds: UTime.now.seconds)
         inputs.installed = InstalledCeph(environment: Invocation.environment).daemonVersion?.numbers
+        let own = FileSystem.contents(ofRegularFile: "\(dataDirectory)/keyring")
+        inputs.ownMonitorKey =
+            own.flatMap { try? KeyRing(bytes: ByteBuffer(bytes: $0)) }?.keys[AuthEntityName(.mon)]?.key
         var rescue = try Rescue(inputs)
         let kind = rescue.kindOfNewKeys
         hasNewAdminKey = rescue.ensureAdministrator(Self.newKey(kind))

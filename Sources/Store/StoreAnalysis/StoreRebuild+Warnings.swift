@@ -33,7 +33,7 @@ extension StoreRebuild {
         guard !entitiesWithoutKey.isEmpty else { return nil }
         let names = entitiesWithoutKey.map(\.description).joined(separator: ", ")
         return
-            "the rebuilt store has no key of \(names); add each with its capabilities to the keyring, and run rebuild again"
+            "the rebuilt store has no usable key of \(names); add each with its capabilities to the keyring, and run rebuild again"
     }
 
     /// Names the keys for which a cluster that knows a secure cipher allows the weak one; nil if there are none.

@@ -45,8 +45,13 @@ package struct StoreRebuild: Sendable {
             )
         }
         var facts = try ClusterFacts(in: store)
-        let keyring = keyring?.withoutEmptyKeys
-        for (name, auth) in keyring?.keys ?? [:] { facts.keys.keys[name] = auth }
+        var keyring = keyring?.withoutEmptyKeys
+        for (name, var auth) in keyring?.keys ?? [:] {
+            // An OSD's own keyring has no capabilities, but its collected entry does.
+            if auth.caps.isEmpty, let known = facts.keys.keys[name] { auth.caps = known.caps }
+            keyring?.keys[name] = auth
+            facts.keys.keys[name] = auth
+        }
         var map = FirstMonMap(members, facts: facts).map
         guard map.minMonRelease <= .newest else {
             throw Failure(
@@ -64,7 +69,7 @@ package struct StoreRebuild: Sendable {
         map.epoch = 0
         monMap = map
         keys = facts.keys
-        entitiesWithoutKey = facts.entitiesWithoutKey.filter { !facts.keys.keys.contains($0) }
+        entitiesWithoutKey = facts.entitiesWithoutKey.filter { facts.keys.keys[$0]?.caps.isEmpty != false }
         self.keyring = keyring
         self.osdMap = osdMap
         self.options = options

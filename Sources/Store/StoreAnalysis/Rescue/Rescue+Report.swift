@@ -45,7 +45,8 @@ extension Rescue {
         lostMaps + unseenMaps + missingPGs + splitLosses + lostEpochs + lockedDisks + corruptConfiguration
             + corruptServices
             + missingConfiguration
-            + filesystems.losses + missingKeys + differingKeys + passedOver + staleParts + unusedSources
+            + filesystems.losses + missingKeys + differingKeys + doubtfulMonitorKey + passedOver + staleParts
+            + unusedSources
             + inconsistencies + missingRest
     }
 
@@ -256,6 +257,10 @@ extension Rescue {
         return losses
     }
 
+    private var doubtfulMonitorKey: [RescueLoss] {
+        monitorKeyChoice.remark.map { [RescueLoss(what: "the key of mon.", meaning: $0)] } ?? []
+    }
+
     private var differingKeys: [RescueLoss] {
         func loss(_ what: String, _ names: [AuthEntityName], _ meaning: String) -> [RescueLoss] {
             names.isEmpty
@@ -353,7 +358,7 @@ extension Rescue {
             RescueLoss(
                 what: "the list of allowed client ciphers",
                 meaning:
-                    "only aes256k is allowed, because no aes key was found. If older clients have aes keys, allow those too with "
+                    "only aes256k is allowed, because no recovered client or daemon has an aes key. If older clients have aes keys, allow those too with "
                     + "'ceph mon set auth_allowed_ciphers aes,aes256k'")
         ]
     }

@@ -33,6 +33,8 @@ package struct Rescue {
         package var now: UTime?
         /// The version of the Ceph daemons on this host; nil if there are none.
         package var installed: [Int]?
+        /// The key of `mon.` in the data directory of the new monitor, whose keyring is kept.
+        package var ownMonitorKey: CryptoKey?
         package var keyrings: [KeyRing] = []
         /// The monitors of the new cluster: names, with addresses where they are new or change.
         package var members: [(name: String, address: String?)] = []
@@ -125,11 +127,14 @@ package struct Rescue {
         inputs.keyrings.compactMap { $0.withoutEmptyKeys.keys[AuthEntityName(.mon)] }
     }
 
-    /// The key of `mon.`; nil if no source has one that the cluster can read. A monitor prefers the key in its store, which a
-    /// rotation has made newer than some keyrings.
-    package var monitorKey: CryptoKey? {
-        authKeys.state.keys.secrets[AuthEntityName(.mon)]?.key
-            ?? foundMonitorKeys.map(\.key).first { $0.isReadable(at: releaseOfKeys) }
+    /// The key of `mon.`; nil if no source has one that the cluster can use.
+    package var monitorKey: CryptoKey? { monitorKeyChoice.key }
+
+    var monitorKeyChoice: RescuedMonitorKey {
+        RescuedMonitorKey(
+            binding: authKeys.state.keys.secrets[AuthEntityName(.mon)]?.key ?? inputs.ownMonitorKey,
+            copies: foundMonitorKeys.map(\.key).filter { $0.isReadable(at: releaseOfKeys) },
+            ciphers: monMap.ciphers, isCurrent: authKeys.source != nil)
     }
 
     /// The release whose key types the cluster can read. The first versions of 19.2 and 20.2 know only those of 18.2.
