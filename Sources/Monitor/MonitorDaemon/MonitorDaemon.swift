@@ -232,7 +232,7 @@ package final class MonitorDaemon: @unchecked Sendable {
             monitor.options.table.option(named: "auth_supported") == nil
         {
             log.note(
-                "ignoring auth_supported, which was removed in 19.2.6; use auth_cluster_required, "
+                "ignoring auth_supported, which was removed in 19.2.6 and 20.2.4; use auth_cluster_required, "
                     + "auth_service_required and auth_client_required", level: -1)
         }
         let own = try steps.locate(monitor)

@@ -147,7 +147,8 @@ package final class Recovery {
         let monitors = found.monitors + (found.monitors.contains(target.path) ? [] : [target.path])
         let stores = found.stores + monitors.flatMap { RecoveryTarget(path: $0).earlierStores }
         let sources = try RecoverySources(
-            osdMaps: found.osds.map(\.path), old: stores, found: Set(stores).subtracting(given),
+            osdMaps: found.osds.map(\.path), old: stores,
+            found: Set(stores + found.keyrings).subtracting(given),
             keyrings: found.keyrings, side: settings.side, opener: opener, name: remote.displayName)
         let contents = try RescuePlan(sources, members: settings.members, dataDirectory: target.path)
         try requireHostsCluster(contents.rescue.osdMap.fsid, from: sources)

@@ -1,8 +1,11 @@
+import CephAuth
 import CephCluster
+import CephEncoding
 import DamagedStores
 import MonitorStore
-import StoreAnalysis
 import Testing
+
+@testable import StoreAnalysis
 
 @Suite struct RescuedKeysTests {
     private static let administrator = AuthEntityName(.client, "admin")
@@ -37,6 +40,53 @@ import Testing
         let keys = try Rescue(inputs).authKeys.state.keys.secrets
         #expect(keys.contains(name))
         #expect(keys.contains(Self.administrator))
+    }
+
+    private func ring(_ name: AuthEntityName, created: UTime) -> KeyRing {
+        var random = SystemRandomNumberGenerator()
+        return KeyRing([name: EntityAuth(key: .generate(.aes, now: created, using: &random))])
+    }
+
+    private func key(
+        of name: AuthEntityName, from store: StoreSource, _ rings: [KeyRing], named: [KeyRing] = []
+    ) throws -> CryptoKey? {
+        var inputs = Rescue.Inputs()
+        (inputs.old, inputs.members) = ([store], [("a", nil)])
+        (inputs.keyrings, inputs.namedKeyrings) = (rings, named)
+        return try Rescue(inputs).authKeys.state.keys.secrets[name]?.key
+    }
+
+    @Test func `the newest of several keyrings counts, unless the operator has named one`() throws {
+        let name = Self.administrator
+        let (old, new) = (ring(name, created: UTime(seconds: 1)), ring(name, created: UTime(seconds: 2)))
+        #expect(try key(of: name, from: damaged(), [old, new]) == new.keys[name]?.key)
+        #expect(try key(of: name, from: damaged(), [new, old]) == new.keys[name]?.key)
+        #expect(try key(of: name, from: damaged(), [new, old], named: [old]) == old.keys[name]?.key)
+    }
+
+    @Test func `only a key from after the store's last commit replaces that of a client`() throws {
+        let name = Self.administrator
+        let store = try StoreSource(name: "old", DamagedStore().store)
+        let stored = try #require(try key(of: name, from: store, []))
+        let lastCommit = try #require(StoreProfile(store).lastChange)
+        let (foreign, rotated) = (ring(name, created: lastCommit), ring(name, created: lastCommit.adding(1)))
+        let revoked = KeyRing([name: EntityAuth(key: stored)])
+        #expect(try key(of: name, from: store, [foreign]) == stored)
+        #expect(try key(of: name, from: store, [revoked, rotated]) == rotated.keys[name]?.key)
+    }
+
+    @Test func `a daemon's outdated keyring does not replace the key in the store`() throws {
+        let name = AuthEntityName(.mgr, "x")
+        let current = ring(name, created: UTime(seconds: 2))
+        let damaged = try DamagedStore()
+        let latest = try #require(try damaged.store.version("auth", "full_latest"))
+        try damaged.edit("auth", "full_\(latest)", as: AuthFull.self) {
+            $0.keys.secrets[name] = current.keys[name]
+        }
+        let store = try StoreSource(name: "old", damaged.store)
+        let (older, newer) = (ring(name, created: UTime(seconds: 1)), ring(name, created: UTime(seconds: 3)))
+        #expect(try key(of: name, from: store, [older]) == current.keys[name]?.key)
+        #expect(try key(of: name, from: store, [older, newer]) == newer.keys[name]?.key)
     }
 
     @Test func `the admin keyring is used if the store lacks its key, and other keyrings are not`() throws {

@@ -10,7 +10,10 @@ package struct UncomparedVersions: MonitorComponent {
     let monitor: Monitor
 
     /// Arguments that compared managers send, although the command's signature does not have them at every version.
-    private static let undeclaredArguments = ["config rm": "key", "osd rm-pg-upmap-primary-all": "pool"]
+    private static let undeclaredArguments = [
+        "config rm": ["key"], "osd crush rule create-erasure": ["type", "class"],
+        "osd rm-pg-upmap-primary-all": ["pool"],
+    ]
 
     package init(monitor: Monitor) { self.monitor = monitor }
 
@@ -55,7 +58,9 @@ package struct UncomparedVersions: MonitorComponent {
 
     /// Managers are upgraded first, so the arguments of later releases count too.
     private func isKnown(_ name: String, in command: Command<Monitor>, _ prefix: String) -> Bool {
-        if ["format", "target", Self.undeclaredArguments[prefix]].contains(name) { return true }
+        if (["format", "target"] + Self.undeclaredArguments[prefix, default: []]).contains(name) {
+            return true
+        }
         return [command, CommandRegistry.ofMonitor[.newest][prefix]].contains {
             $0?.signature.parameters.contains { $0.name == name } == true
         }

@@ -207,6 +207,11 @@ struct ReplacementCheck {
             add("options", .failed, "\(setting) is not supported; keep ceph-mon")
         }
         for warning in configuration.warnings { add("options", .warning, warning) }
+        if options.isSet(.auth_supported), options.table.option(named: "auth_supported") == nil {
+            add(
+                "options", .warning,
+                "auth_supported is ignored at this version of Ceph; set the three auth_*_required options")
+        }
         let ignored = options.withoutEffect.filter { !options.unsupported.contains($0) }
         if !ignored.isEmpty { add("options", .warning, "without effect: \(ignored.joined(separator: ", "))") }
         if findings.count == count { add("options", .passed, "none of the options without effect is set") }

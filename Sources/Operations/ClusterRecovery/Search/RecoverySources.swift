@@ -22,7 +22,7 @@ package struct RecoverySources {
     /// - Parameters:
     ///   - osdMaps: data directories of stopped OSDs, or stores with extracted maps.
     ///   - old: monitor stores, backups and archives.
-    ///   - found: the paths that the operator has not named. They are left out if they cannot be read.
+    ///   - found: the paths that the operator has not named. Such a store is left out if it cannot be read.
     ///   - side: the side that the operator has chosen.
     ///   - name: returns the name to show for a path.
     /// - Throws: ``UnchosenSides`` if the operator must choose.
@@ -48,7 +48,11 @@ package struct RecoverySources {
         warnings += foreign.map { "leaving out \($0.name), which belongs to another cluster" }
         // A keyring does not name its cluster, so only its directory and its secrets show that.
         let excluded = Set(foreign.flatMap { origins[$0.name] ?? [] })
-        for path in keyrings { try readKeyrings(path, outside: excluded) }
+        for path in keyrings {
+            let count = inputs.keyrings.count
+            try readKeyrings(path, outside: excluded)
+            if !found.contains(path) { inputs.namedKeyrings += inputs.keyrings[count...] }
+        }
         for path in old where !excluded.contains(path) {
             readKeyring((try? RocksDBBackup(path))?.keyring ?? "\(path)/keyring")
         }

@@ -262,13 +262,16 @@ extension Rescue {
     }
 
     private var differingKeys: [RescueLoss] {
+        func describe(_ name: AuthEntityName) -> String {
+            authKeys.state.keys.secrets[name].map {
+                "\(name) (the key of \($0.key.created.toTheSecond) UTC is used)"
+            } ?? "\(name)"
+        }
         func loss(_ what: String, _ names: [AuthEntityName], _ meaning: String) -> [RescueLoss] {
-            names.isEmpty
-                ? []
-                : [
-                    RescueLoss(
-                        what: "\(what) \(names.map(\.description).joined(separator: ", "))", meaning: meaning)
-                ]
+            guard !names.isEmpty else { return [] }
+            return [
+                RescueLoss(what: "\(what) \(names.map(describe).joined(separator: ", "))", meaning: meaning)
+            ]
         }
         return loss(
             "the old keys of", authKeys.replaced, "their keyrings have newer keys, which take precedence")

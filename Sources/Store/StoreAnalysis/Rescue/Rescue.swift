@@ -36,6 +36,8 @@ package struct Rescue {
         /// The key of `mon.` in the data directory of the new monitor, whose keyring is kept.
         package var ownMonitorKey: CryptoKey?
         package var keyrings: [KeyRing] = []
+        /// Those of ``keyrings`` that the operator has named.
+        package var namedKeyrings: [KeyRing] = []
         /// The monitors of the new cluster: names, with addresses where they are new or change.
         package var members: [(name: String, address: String?)] = []
 
@@ -93,8 +95,9 @@ package struct Rescue {
         let collected = inputs.collected.compactMap {
             RescuedAuth.newest(in: $0).map { KeyRing($0.state.keys) }
         }
-        let rings = (collected + inputs.keyrings).map(\.withoutEmptyKeys)
-        authKeys = RescuedAuth(old, rings, osds: osds, release: .newest)
+        let own = inputs.ownMonitorKey.map { [KeyRing([AuthEntityName(.mon): EntityAuth(key: $0)])] } ?? []
+        let rings = (collected + inputs.keyrings + own).map(\.withoutEmptyKeys)
+        authKeys = RescuedAuth(old, rings, named: inputs.namedKeyrings, osds: osds, release: .newest)
         services = RescuedService.kinds.compactMap {
             RescuedService($0, in: $0.service == StorePrefix.keyValues ? inputs.configKeySources : old)
         }
@@ -117,7 +120,7 @@ package struct Rescue {
         monMap = new
         if monMapSource == nil { deduceSettings() }
         // The keys have helped to find the release, which now rules some of them out.
-        authKeys = RescuedAuth(old, rings, osds: osds, release: releaseOfKeys)
+        authKeys = RescuedAuth(old, rings, named: inputs.namedKeyrings, osds: osds, release: releaseOfKeys)
         monMap.lastChanged = max(monMap.lastChanged, inputs.now ?? .zero)
         lastHolders = findLastHolders()
     }

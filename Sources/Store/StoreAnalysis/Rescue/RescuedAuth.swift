@@ -14,7 +14,7 @@ package struct RescuedAuth {
     let source: StoreSource?
     /// Entities whose keys come from keyrings.
     package private(set) var added: [AuthEntityName] = []
-    /// Entities whose own keyring has a different key from the old auth database.
+    /// Entities whose keyring has a newer key than the old auth database.
     package private(set) var replaced: [AuthEntityName] = []
     /// Entities with a keyring whose key is not used, because nothing shows it to be the current one.
     private(set) var disputed: [AuthEntityName] = []
@@ -26,9 +26,13 @@ package struct RescuedAuth {
     /// - Parameters:
     ///   - old: stores of monitors.
     ///   - rings: the keyrings of daemons and clients, and the keys that were collected from OSDs.
+    ///   - named: those of the keyrings that the operator has named.
     ///   - osds: the numbers of the OSDs that exist.
     ///   - release: the cluster's release. A key that it cannot read belongs to another cluster.
-    init(_ old: [StoreSource], _ rings: [KeyRing], osds: Set<Int32>, release: CephRelease) {
+    init(
+        _ old: [StoreSource], _ rings: [KeyRing], named: [KeyRing] = [], osds: Set<Int32>,
+        release: CephRelease
+    ) {
         let lists = old.compactMap { source in Self.newest(in: source).map { (source: source, auth: $0) } }
         // A store that has lost its full version knows only the keys that have changed since.
         let best = lists.max {
@@ -44,16 +48,19 @@ package struct RescuedAuth {
         for name in KeyRing(state.keys).entitiesWithoutKey where name.type == .osd {
             state.keys.secrets[name] = nil
         }
-        var found: CephMap<AuthEntityName, [EntityAuth]> = [:]
-        for ring in rings {
-            let unreadable = ring.unreadable(at: release)
-            for (name, auth) in ring.keys where name.description != "mon." && !unreadable.contains(name) {
-                found[name, default: []].append(auth)
+        let lastCommit = source.flatMap { StoreProfile($0).lastChange } ?? .zero
+        for (name, copies) in Self.copies(in: rings, at: release) {
+            if state.keys.secrets.contains(name) {
+                update(name, from: copies, after: lastCommit)
+            } else if name.type != .mon {
+                // A host may also have a client's keyring from another cluster.
+                let chosen = copies.filter { copy in
+                    !Self.isDaemon(name) && named.contains { $0.keys[name] == copy }
+                }
+                add(name, from: chosen.isEmpty ? copies : chosen, osds)
             }
-        }
-        for (name, copies) in found {
-            for auth in copies where !state.keys.secrets.contains(name) { add(name, auth, osds) }
-            compare(name, with: copies.map(\.key))
+            guard name.type != .mon, let used = state.keys.secrets[name]?.key else { continue }
+            if copies.contains(where: { $0.key.secret != used.secret }) { disputed.append(name) }
         }
         for name in rings.flatMap({ $0.unreadable(at: release) })
         where name.type != .mon && !state.keys.secrets.contains(name) && !leftOut.contains(name) {
@@ -64,16 +71,35 @@ package struct RescuedAuth {
         state.maxGlobalID = max(state.maxGlobalID, AuthFull.firstGlobalID) &+ 100_000_000
     }
 
-    private mutating func compare(_ name: AuthEntityName, with keys: [CryptoKey]) {
-        guard let known = state.keys.secrets[name]?.key,
-            let other = keys.first(where: { $0.secret != known.secret })
+    /// The entries of each entity, newest key first. A rotation leaves the revoked key in other keyrings.
+    private static func copies(in rings: [KeyRing], at release: CephRelease) -> CephMap<
+        AuthEntityName, [EntityAuth]
+    > {
+        var found: CephMap<AuthEntityName, [EntityAuth]> = [:]
+        for (name, auth) in rings.flatMap(\.keys) where auth.key.isReadable(at: release) {
+            found[name, default: []].append(auth)
+        }
+        return found.mapValues { $0.sorted { $0.key.created > $1.key.created } }
+    }
+
+    /// Takes over a key that has replaced the database's. If a client's key is older than the store's last commit, the store would
+    /// have it, so it belongs to another cluster.
+    private mutating func update(_ name: AuthEntityName, from copies: [EntityAuth], after lastCommit: UTime) {
+        guard let known = state.keys.secrets[name]?.key, let newest = copies.first?.key,
+            newest.secret != known.secret, newest.created > known.created,
+            Self.isDaemon(name) || newest.created > lastCommit
         else { return }
-        // A daemon authenticates with the key in its data directory, but a client's older key may have been revoked.
-        guard keys.allSatisfy({ $0.secret == other.secret }),
-            Self.isDaemon(name) || other.created > known.created
-        else { return disputed.append(name) }
-        state.keys.secrets[name]?.key = other
+        state.keys.secrets[name]?.key = newest
         replaced.append(name)
+    }
+
+    /// Adds the newest key. A copy without capabilities takes those of an older one.
+    private mutating func add(_ name: AuthEntityName, from copies: [EntityAuth], _ osds: Set<Int32>) {
+        guard var newest = copies.first else { return }
+        if newest.caps.isEmpty, let older = copies.first(where: { !$0.caps.isEmpty }) {
+            newest.caps = older.caps
+        }
+        add(name, newest, osds)
     }
 
     private mutating func add(_ name: AuthEntityName, _ found: EntityAuth, _ osds: Set<Int32>) {

@@ -84,6 +84,13 @@ import Testing
         #expect(accepted == accepting)
     }
 
+    @Test(arguments: [("19.2.5", true), ("19.2.6", false), ("20.2.3", true), ("20.2.4", false)])
+    func `auth_supported exists until the point release that removed it`(version: String, exists: Bool) throws
+    {
+        let monitor = try cluster(version.hasPrefix("19") ? .squid : .tentacle, version: version).monitor
+        #expect((monitor.options.table.option(named: "auth_supported") != nil) == exists)
+    }
+
     @Test(arguments: [("20.2.4", false), ("20.2.5", true)])
     func `the disk has counters from their point release on`(version: String, exist: Bool) throws {
         let counters = MonitorPerfCounters(monitor: try cluster(.tentacle, version: version).monitor).all

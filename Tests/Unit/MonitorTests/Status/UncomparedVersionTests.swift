@@ -63,6 +63,7 @@ import Testing
         let monitor = try cluster(manager: "20.2.7")
         let commands: [(String, [String: CommandValue])] = [
             ("osd dump", ["unknown": "1"]), ("osd set", ["key": "noout", "format": "json"]),
+            ("osd crush rule create-erasure", ["name": "ec", "type": "host", "class": "hdd"]),
             ("config rm", ["who": "mgr", "key": "mgr/cephadm/registry_url"]),
         ]
         for (prefix, values) in commands {

@@ -90,7 +90,7 @@ extension OptionDeclarations {
         auth_client_required str advanced !minimal_conf =cephx, none
          Authentication methods (cephx, none) that a client is willing to use
         +squid !runtime
-        auth_supported str advanced -squid.6
+        auth_supported str advanced -squid.6 +tentacle -tentacle.4
          Legacy setting that, if not empty, overrides all three auth_*_required options
         max_rotating_auth_attempts int advanced =10
          Number of times a starting daemon waits for its rotating service keys before it exits
