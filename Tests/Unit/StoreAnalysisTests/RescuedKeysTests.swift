@@ -56,11 +56,11 @@ import Testing
         return try Rescue(inputs).authKeys.state.keys.secrets[name]?.key
     }
 
-    @Test func `the newest of several keyrings counts, unless the operator has named one`() throws {
+    @Test func `keyrings that disagree need the operator, and the newest one that is named counts`() throws {
         let name = Self.administrator
         let (old, new) = (ring(name, created: UTime(seconds: 1)), ring(name, created: UTime(seconds: 2)))
-        #expect(try key(of: name, from: damaged(), [old, new]) == new.keys[name]?.key)
-        #expect(try key(of: name, from: damaged(), [new, old]) == new.keys[name]?.key)
+        #expect(throws: Rescue.Failure.self) { try key(of: name, from: damaged(), [old, new]) }
+        #expect(try key(of: name, from: damaged(), [old, new], named: [old, new]) == new.keys[name]?.key)
         #expect(try key(of: name, from: damaged(), [new, old], named: [old]) == old.keys[name]?.key)
     }
 
@@ -72,10 +72,16 @@ import Testing
         let (foreign, rotated) = (ring(name, created: lastCommit), ring(name, created: lastCommit.adding(1)))
         let revoked = KeyRing([name: EntityAuth(key: stored)])
         #expect(try key(of: name, from: store, [foreign]) == stored)
-        #expect(try key(of: name, from: store, [revoked, rotated]) == rotated.keys[name]?.key)
+        #expect(try key(of: name, from: store, [rotated]) == rotated.keys[name]?.key)
+        #expect(throws: Rescue.Failure.self) { try key(of: name, from: store, [revoked, rotated]) }
+        #expect(
+            try key(of: name, from: store, [revoked, rotated], named: [rotated]) == rotated.keys[name]?.key)
+        #expect(try key(of: name, from: store, [revoked, rotated], named: [revoked]) == stored)
     }
 
-    @Test func `a daemon's outdated keyring does not replace the key in the store`() throws {
+    @Test func `neither an outdated keyring nor another cluster's replaces a daemon's key in the store`()
+        throws
+    {
         let name = AuthEntityName(.mgr, "x")
         let current = ring(name, created: UTime(seconds: 2))
         let damaged = try DamagedStore()
@@ -86,7 +92,7 @@ import Testing
         let store = try StoreSource(name: "old", damaged.store)
         let (older, newer) = (ring(name, created: UTime(seconds: 1)), ring(name, created: UTime(seconds: 3)))
         #expect(try key(of: name, from: store, [older]) == current.keys[name]?.key)
-        #expect(try key(of: name, from: store, [older, newer]) == newer.keys[name]?.key)
+        #expect(try key(of: name, from: store, [current, newer]) == current.keys[name]?.key)
     }
 
     @Test func `the admin keyring is used if the store lacks its key, and other keyrings are not`() throws {

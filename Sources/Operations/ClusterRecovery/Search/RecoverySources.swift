@@ -51,7 +51,9 @@ package struct RecoverySources {
         for path in keyrings {
             let count = inputs.keyrings.count
             try readKeyrings(path, outside: excluded)
-            if !found.contains(path) { inputs.namedKeyrings += inputs.keyrings[count...] }
+            if !found.contains(path), BackupFile.isFile(path) {
+                inputs.namedKeyrings += inputs.keyrings[count...]
+            }
         }
         for path in old where !excluded.contains(path) {
             readKeyring((try? RocksDBBackup(path))?.keyring ?? "\(path)/keyring")
@@ -118,6 +120,7 @@ package struct RecoverySources {
         do {
             let ring = try KeyRing(bytes: ByteBuffer(bytes: bytes))
             inputs.keyrings.append(ring)
+            inputs.keyringPaths.append(path)
             warnings += [ring.exposureWarning(forFile: path)].compactMap(\.self)
         } catch {
             warnings.append("skipping \(path): not a valid keyring: \(error)")

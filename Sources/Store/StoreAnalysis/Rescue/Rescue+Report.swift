@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import ClusterFounding
 import MonitorStore
 
 /// Something that a rescued cluster lacks.
@@ -45,7 +46,8 @@ extension Rescue {
         lostMaps + unseenMaps + missingPGs + splitLosses + lostEpochs + lockedDisks + corruptConfiguration
             + corruptServices
             + missingConfiguration
-            + filesystems.losses + missingKeys + differingKeys + doubtfulMonitorKey + passedOver + staleParts
+            + filesystems.losses + missingKeys + differingKeys + doubtfulMonitorKey + refusedKeys + passedOver
+            + staleParts
             + unusedSources
             + inconsistencies + missingRest
     }
@@ -251,10 +253,22 @@ extension Rescue {
                 RescueLoss(
                     what: "\(authKeys.leftOut.map(\.description).joined(separator: ", ")): in keyrings only",
                     meaning:
-                        "they are not in the newest auth database, their capabilities are unknown, or their type is too new for this cluster. Add those that are in use",
+                        "they are not in the newest auth database, their keyrings disagree, their capabilities are unknown, or their type is too new for this cluster. Add those that are in use",
                     commands: [Self.addKeyCommand]))
         }
         return losses
+    }
+
+    private var refusedKeys: [RescueLoss] {
+        guard let lockout = monMap.ciphers.lockout(of: KeyRing(authKeys.state.keys).withoutEmptyKeys) else {
+            return []
+        }
+        return [
+            RescueLoss(
+                what: "the use of weak keys",
+                meaning: "the monmap \(lockout). If such clients must connect, allow their type",
+                commands: ["ceph mon set auth_allowed_ciphers aes,aes256k"])
+        ]
     }
 
     private var doubtfulMonitorKey: [RescueLoss] {

@@ -36,6 +36,8 @@ package struct Rescue {
         /// The key of `mon.` in the data directory of the new monitor, whose keyring is kept.
         package var ownMonitorKey: CryptoKey?
         package var keyrings: [KeyRing] = []
+        /// The file of each of ``keyrings``.
+        package var keyringPaths: [String] = []
         /// Those of ``keyrings`` that the operator has named.
         package var namedKeyrings: [KeyRing] = []
         /// The monitors of the new cluster: names, with addresses where they are new or change.
@@ -97,7 +99,7 @@ package struct Rescue {
         }
         let own = inputs.ownMonitorKey.map { [KeyRing([AuthEntityName(.mon): EntityAuth(key: $0)])] } ?? []
         let rings = (collected + inputs.keyrings + own).map(\.withoutEmptyKeys)
-        authKeys = RescuedAuth(old, rings, named: inputs.namedKeyrings, osds: osds, release: .newest)
+        authKeys = RescuedAuth(old, rings, named: inputs.namedKeyrings + own, osds: osds, release: .newest)
         services = RescuedService.kinds.compactMap {
             RescuedService($0, in: $0.service == StorePrefix.keyValues ? inputs.configKeySources : old)
         }
@@ -120,9 +122,31 @@ package struct Rescue {
         monMap = new
         if monMapSource == nil { deduceSettings() }
         // The keys have helped to find the release, which now rules some of them out.
-        authKeys = RescuedAuth(old, rings, named: inputs.namedKeyrings, osds: osds, release: releaseOfKeys)
+        authKeys = RescuedAuth(
+            old, rings, named: inputs.namedKeyrings + own, osds: osds, release: releaseOfKeys)
+        try requireDecidedKeys()
+        admitSecureKeys()
         monMap.lastChanged = max(monMap.lastChanged, inputs.now ?? .zero)
         lastHolders = findLastHolders()
+    }
+
+    private func requireDecidedKeys() throws {
+        guard !authKeys.undecided.isEmpty else { return }
+        let lines = authKeys.undecided.flatMap { name in
+            zip(inputs.keyrings, inputs.keyringPaths).compactMap { ring, path in
+                ring.keys[name].map { "\n  \(name): key of \($0.key.created.toTheSecond) UTC in \(path)" }
+            }
+        }
+        throw Failure(
+            description:
+                "nothing written: keyrings disagree, and some may be outdated or belong to another cluster. For each entity, pass "
+                + "the keyring with its current key as an argument:\(lines.joined())")
+    }
+
+    /// An old monmap may be from before the cluster replaced its weak keys.
+    private mutating func admitSecureKeys() {
+        let keys = authKeys.state.keys.secrets.values.map(\.key) + [inputs.ownMonitorKey].compactMap(\.self)
+        monMap.ciphers = monMap.ciphers.allowing(keys.filter(\.kind.isSecure))
     }
 
     /// The keys of `mon.` in the keyrings.

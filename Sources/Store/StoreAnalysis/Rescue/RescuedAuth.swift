@@ -18,6 +18,8 @@ package struct RescuedAuth {
     package private(set) var replaced: [AuthEntityName] = []
     /// Entities with a keyring whose key is not used, because nothing shows it to be the current one.
     private(set) var disputed: [AuthEntityName] = []
+    /// Entities whose keyrings disagree, so that the operator must name one.
+    private(set) var undecided: [AuthEntityName] = []
     /// Entities that are in keyrings, but not in the newest auth database. They may have been removed on purpose.
     package private(set) var leftOut: [AuthEntityName] = []
     /// Entities from keyrings without capabilities, which were given the defaults for their type.
@@ -26,7 +28,7 @@ package struct RescuedAuth {
     /// - Parameters:
     ///   - old: stores of monitors.
     ///   - rings: the keyrings of daemons and clients, and the keys that were collected from OSDs.
-    ///   - named: those of the keyrings that the operator has named.
+    ///   - named: those of the keyrings that the operator has named, and the monitor's own.
     ///   - osds: the numbers of the OSDs that exist.
     ///   - release: the cluster's release. A key that it cannot read belongs to another cluster.
     init(
@@ -49,18 +51,13 @@ package struct RescuedAuth {
             state.keys.secrets[name] = nil
         }
         let lastCommit = source.flatMap { StoreProfile($0).lastChange } ?? .zero
-        for (name, copies) in Self.copies(in: rings, at: release) {
-            if state.keys.secrets.contains(name) {
-                update(name, from: copies, after: lastCommit)
-            } else if name.type != .mon {
-                // A host may also have a client's keyring from another cluster.
-                let chosen = copies.filter { copy in
-                    !Self.isDaemon(name) && named.contains { $0.keys[name] == copy }
-                }
-                add(name, from: chosen.isEmpty ? copies : chosen, osds)
+        for (name, entries) in Self.entries(in: rings, at: release) {
+            let copies = KeyCopies(entries) { copy in
+                name.type == .osd || named.contains { $0.keys[name]?.key == copy.key }
             }
+            take(name, from: copies, after: lastCommit, osds)
             guard name.type != .mon, let used = state.keys.secrets[name]?.key else { continue }
-            if copies.contains(where: { $0.key.secret != used.secret }) { disputed.append(name) }
+            if entries.contains(where: { $0.key.secret != used.secret }) { disputed.append(name) }
         }
         for name in rings.flatMap({ $0.unreadable(at: release) })
         where name.type != .mon && !state.keys.secrets.contains(name) && !leftOut.contains(name) {
@@ -71,35 +68,35 @@ package struct RescuedAuth {
         state.maxGlobalID = max(state.maxGlobalID, AuthFull.firstGlobalID) &+ 100_000_000
     }
 
-    /// The entries of each entity, newest key first. A rotation leaves the revoked key in other keyrings.
-    private static func copies(in rings: [KeyRing], at release: CephRelease) -> CephMap<
+    private static func entries(in rings: [KeyRing], at release: CephRelease) -> CephMap<
         AuthEntityName, [EntityAuth]
     > {
         var found: CephMap<AuthEntityName, [EntityAuth]> = [:]
         for (name, auth) in rings.flatMap(\.keys) where auth.key.isReadable(at: release) {
             found[name, default: []].append(auth)
         }
-        return found.mapValues { $0.sorted { $0.key.created > $1.key.created } }
+        return found
     }
 
-    /// Takes over a key that has replaced the database's. If a client's key is older than the store's last commit, the store would
-    /// have it, so it belongs to another cluster.
-    private mutating func update(_ name: AuthEntityName, from copies: [EntityAuth], after lastCommit: UTime) {
-        guard let known = state.keys.secrets[name]?.key, let newest = copies.first?.key,
-            newest.secret != known.secret, newest.created > known.created,
-            Self.isDaemon(name) || newest.created > lastCommit
-        else { return }
-        state.keys.secrets[name]?.key = newest
-        replaced.append(name)
-    }
-
-    /// Adds the newest key. A copy without capabilities takes those of an older one.
-    private mutating func add(_ name: AuthEntityName, from copies: [EntityAuth], _ osds: Set<Int32>) {
-        guard var newest = copies.first else { return }
-        if newest.caps.isEmpty, let older = copies.first(where: { !$0.caps.isEmpty }) {
-            newest.caps = older.caps
+    private mutating func take(
+        _ name: AuthEntityName, from copies: KeyCopies, after lastCommit: UTime, _ osds: Set<Int32>
+    ) {
+        if let stored = state.keys.secrets[name]?.key {
+            guard let key = copies.key(inPlaceOf: stored, lastCommit: lastCommit) else {
+                return undecided.append(name)
+            }
+            state.keys.secrets[name]?.key = key
+            if key != stored { replaced.append(name) }
+            return
         }
-        add(name, newest, osds)
+        guard name.type != .mon else { return }
+        guard let key = copies.key else {
+            // Only the administrator's key cannot be added later.
+            return name == Self.administrator ? undecided.append(name) : leftOut.append(name)
+        }
+        // A daemon's own keyring has no capabilities, but another copy of its key may have them.
+        let entry = copies.all.first { $0.key == key && !$0.caps.isEmpty }
+        add(name, entry ?? EntityAuth(key: key), osds)
     }
 
     private mutating func add(_ name: AuthEntityName, _ found: EntityAuth, _ osds: Set<Int32>) {
