@@ -22,7 +22,11 @@ extension Monitor {
             of: [versionOfCephDaemons, installedVersion ?? clientVersion].compactMap(\.self))
         let (table, tolerated) = (options.table, toleratedOptions)
         version = observed ?? newest(in: reportedMonitorMetadata) ?? .typical(of: release)
-        if options.pointRelease != version.point { changeOptions { $0.pointRelease = version.point } }
+        if options.pointRelease != version.point {
+            // No tunable depends on it, but the authentication methods do.
+            options.pointRelease = version.point
+            onOptionsChanged?()
+        }
         let extras = CommandExtras(of: self)
         if commands.release != release || commands.extras != extras {
             commands = commands.matching(release, extras)

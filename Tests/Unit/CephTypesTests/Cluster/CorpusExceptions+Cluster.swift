@@ -10,6 +10,7 @@ extension CorpusExceptions {
 
     private static let beforeXattrs = "18.2.0 does not limit extended attributes, later ones do"
     private static let beforeMgrFlags = "18.2.0 has no flags in it, later ones do"
+    private static let beforeBackports = "19.2.3 and 19.2.4 have added fields"
     private static let beforeCiphers = "20.3 was branched off before ciphers were settings"
 
     private static func objects(
@@ -49,8 +50,11 @@ extension CorpusExceptions {
                     ], beforeXattrs, of: "18.2.0")),
         earlier: [
             "18.2.0/MgrMap": (.quincy, beforeMgrFlags),
-            "20.3.0-4314-g034eb49a9ce/MonMap": (.squid, beforeCiphers),
-            "20.3.0-4314-g034eb49a9ce/mon_info_t": (.squid, beforeCiphers),
+            "19.2.0-404-g78ddc7f9027/MgrMap": (.reef, beforeBackports),
+            "19.2.0-404-g78ddc7f9027/MonMap": (.reef, beforeBackports),
+            "19.2.0-404-g78ddc7f9027/mon_info_t": (.reef, beforeBackports),
+            "20.3.0-4314-g034eb49a9ce/MonMap": (.reef, beforeCiphers),
+            "20.3.0-4314-g034eb49a9ce/mon_info_t": (.reef, beforeCiphers),
         ],
         renamed: [
             "MonMap": [
