@@ -79,10 +79,12 @@ import Testing
         #expect(try key(of: name, from: store, [revoked, rotated], named: [revoked]) == stored)
     }
 
-    @Test func `neither an outdated keyring nor another cluster's replaces a daemon's key in the store`()
+    @Test(arguments: [AuthEntityName(.mgr, "x"), AuthEntityName(.osd, "77")])
+    func `neither an outdated keyring nor another cluster's replaces a daemon's key in the store`(
+        name: AuthEntityName
+    )
         throws
     {
-        let name = AuthEntityName(.mgr, "x")
         let current = ring(name, created: UTime(seconds: 2))
         let damaged = try DamagedStore()
         let latest = try #require(try damaged.store.version("auth", "full_latest"))

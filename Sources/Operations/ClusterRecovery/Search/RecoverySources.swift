@@ -59,6 +59,7 @@ package struct RecoverySources {
             readKeyring((try? RocksDBBackup(path))?.keyring ?? "\(path)/keyring")
         }
         for osd in osds where !excluded.contains(osd.path) { osd.keyrings.forEach { readKeyring($0) } }
+        inputs.keyringPaths = inputs.keyringPaths.map(name)
         inputs.dropKeys(of: foreign)
     }
 

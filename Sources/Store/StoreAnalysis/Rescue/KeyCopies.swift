@@ -6,7 +6,7 @@ import CephEncoding
 struct KeyCopies {
     /// Newest key first.
     let all: [EntityAuth]
-    /// Those that are known to be this cluster's: the operator has named them, or they have come with an OSD or the monitor.
+    /// Those that are known to be this cluster's: the operator has named them, or they have come with its maps or its monitor.
     private let trusted: [EntityAuth]
 
     init(_ copies: [EntityAuth], isTrusted: (EntityAuth) -> Bool) {

@@ -98,8 +98,9 @@ package struct Rescue {
             RescuedAuth.newest(in: $0).map { KeyRing($0.state.keys) }
         }
         let own = inputs.ownMonitorKey.map { [KeyRing([AuthEntityName(.mon): EntityAuth(key: $0)])] } ?? []
+        let trusted = collected + inputs.namedKeyrings + own
         let rings = (collected + inputs.keyrings + own).map(\.withoutEmptyKeys)
-        authKeys = RescuedAuth(old, rings, named: inputs.namedKeyrings + own, osds: osds, release: .newest)
+        authKeys = RescuedAuth(old, rings, trusted: trusted, osds: osds, release: .newest)
         services = RescuedService.kinds.compactMap {
             RescuedService($0, in: $0.service == StorePrefix.keyValues ? inputs.configKeySources : old)
         }
@@ -123,7 +124,7 @@ package struct Rescue {
         if monMapSource == nil { deduceSettings() }
         // The keys have helped to find the release, which now rules some of them out.
         authKeys = RescuedAuth(
-            old, rings, named: inputs.namedKeyrings + own, osds: osds, release: releaseOfKeys)
+            old, rings, trusted: trusted, osds: osds, release: releaseOfKeys)
         try requireDecidedKeys()
         admitSecureKeys()
         monMap.lastChanged = max(monMap.lastChanged, inputs.now ?? .zero)
@@ -134,13 +135,14 @@ package struct Rescue {
         guard !authKeys.undecided.isEmpty else { return }
         let lines = authKeys.undecided.flatMap { name in
             zip(inputs.keyrings, inputs.keyringPaths).compactMap { ring, path in
-                ring.keys[name].map { "\n  \(name): key of \($0.key.created.toTheSecond) UTC in \(path)" }
+                ring.keys[name].map { "\(name), key of \($0.key.created.toTheSecond) UTC in \(path)" }
             }
         }
         throw Failure(
             description:
                 "nothing written: keyrings disagree, and some may be outdated or belong to another cluster. For each entity, pass "
-                + "the keyring with its current key as an argument:\(lines.joined())")
+                + "the file with its current key as an argument, under a name that ends in 'keyring'. Found: "
+                + lines.joined(separator: "; "))
     }
 
     /// An old monmap may be from before the cluster replaced its weak keys.

@@ -28,11 +28,11 @@ package struct RescuedAuth {
     /// - Parameters:
     ///   - old: stores of monitors.
     ///   - rings: the keyrings of daemons and clients, and the keys that were collected from OSDs.
-    ///   - named: those of the keyrings that the operator has named, and the monitor's own.
+    ///   - trusted: those that the operator has named, those that have come with this cluster's maps, and the monitor's own.
     ///   - osds: the numbers of the OSDs that exist.
     ///   - release: the cluster's release. A key that it cannot read belongs to another cluster.
     init(
-        _ old: [StoreSource], _ rings: [KeyRing], named: [KeyRing] = [], osds: Set<Int32>,
+        _ old: [StoreSource], _ rings: [KeyRing], trusted: [KeyRing] = [], osds: Set<Int32>,
         release: CephRelease
     ) {
         let lists = old.compactMap { source in Self.newest(in: source).map { (source: source, auth: $0) } }
@@ -52,9 +52,7 @@ package struct RescuedAuth {
         }
         let lastCommit = source.flatMap { StoreProfile($0).lastChange } ?? .zero
         for (name, entries) in Self.entries(in: rings, at: release) {
-            let copies = KeyCopies(entries) { copy in
-                name.type == .osd || named.contains { $0.keys[name]?.key == copy.key }
-            }
+            let copies = KeyCopies(entries) { copy in trusted.contains { $0.keys[name]?.key == copy.key } }
             take(name, from: copies, after: lastCommit, osds)
             guard name.type != .mon, let used = state.keys.secrets[name]?.key else { continue }
             if entries.contains(where: { $0.key.secret != used.secret }) { disputed.append(name) }
