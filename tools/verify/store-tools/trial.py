@@ -14,7 +14,7 @@ from monitors import NO_START, Monitors, Outcome, has_started_before, member_nam
 from programs import Programs
 
 CHECK_PASSES, CHECK_FAILS = (0, 1), (65, 66, 69)
-FORECAST = re.compile(r"starts at release (?P<release>\w+).* allows (?P<ours>[\w ]+) keys"
+FORECAST = re.compile(r"starts at release (?P<release>\w+).* (?:allows|creates) (?P<ours>[\w ]+) keys"
                       r"(; ceph-mon would allow only (?P<theirs>\w+( and \w+)?))?")
 
 
