@@ -228,13 +228,7 @@ package final class MonitorDaemon: @unchecked Sendable {
         try monitor.load()
         monitor.changeOptions { $0.isRunning = true }
         snapshot.update(auth.keyServer)
-        if monitor.options.isSet(.auth_supported),
-            monitor.options.table.option(named: "auth_supported") == nil
-        {
-            log.note(
-                "ignoring auth_supported, which was removed in 19.2.6 and 20.2.4; use auth_cluster_required, "
-                    + "auth_service_required and auth_client_required", level: -1)
-        }
+        if let warning = monitor.options.removedAuthOptionWarning { log.note(warning, level: -1) }
         let own = try steps.locate(monitor)
         if !monitor.monmap.contains(configuration.id) {
             note("mon.\(configuration.id) does not exist in monmap, will attempt to join an existing cluster")

@@ -33,7 +33,8 @@ import Testing
         let names = [("osd.0", osdKey), ("osd.1", osdKey), ("client.admin", Self.secureKey)]
         var inputs = Rescue.Inputs()
         inputs.maps = [try StoreSource(name: "maps", collected)]
-        inputs.keyrings = try names.map { try KeyRing(text: "[\($0.0)]\nkey = \($0.1)\n") } + rings
+        let own = try names.map { try KeyRing(text: "[\($0.0)]\nkey = \($0.1)\n") }
+        inputs.keyrings = (own + rings).map { SourceKeyring($0, origin: .confirmed) }
         inputs.members = [("a", "127.0.0.1")]
         return try Rescue(inputs)
     }

@@ -45,13 +45,15 @@ final class RescueClaimTests {
     }
 
     @Test(arguments: [(UInt32(1_900_000_000), true), (1, false)])
-    func `a keyring that differs from the store is named, and used if it is newer`(
+    func `a given keyring that differs from the store is reported, and used if it is newer`(
         created: UInt32, isUsed: Bool
     ) throws {
         let (name, key) = (
             AuthEntityName(.client, "admin"), CryptoKey(aes: (1, 2), created: UTime(seconds: created))
         )
-        inputs.keyrings = [KeyRing([name: EntityAuth(key: key, capTexts: [])])]
+        inputs.keyrings = [
+            SourceKeyring(KeyRing([name: EntityAuth(key: key, capTexts: [])]), origin: .confirmed)
+        ]
         #expect(try (rescue().authKeys.state.keys.secrets[name]?.key == key) == isUsed)
         _ = try loss("client.admin")
     }

@@ -43,7 +43,7 @@ import Testing
         ring.keys[AuthEntityName(.mon)] = EntityAuth(key: secure)
         var inputs = Rescue.Inputs()
         inputs.maps = [try collectedMaps()]
-        inputs.keyrings = [ring]
+        inputs.keyrings = [SourceKeyring(ring)]
         inputs.members = [("a", "10.0.0.1")]
         inputs.installed = installed
         return try Rescue(inputs)
@@ -59,7 +59,7 @@ import Testing
         inputs.maps = [try collectedMaps()]
         inputs.keyrings = [
             KeyRing([first: EntityAuth(), second: EntityAuth()]), KeyRing([first: EntityAuth(key: secure)]),
-        ]
+        ].map { SourceKeyring($0) }
         inputs.members = [("a", "10.0.0.1")]
         let rescue = try Rescue(inputs)
         #expect(rescue.monMap.ciphers == .strict)

@@ -52,7 +52,8 @@ import Testing
     ) throws -> CryptoKey? {
         var inputs = Rescue.Inputs()
         (inputs.old, inputs.members) = ([store], [("a", nil)])
-        (inputs.keyrings, inputs.namedKeyrings) = (rings, named)
+        inputs.keyrings =
+            rings.map { SourceKeyring($0) } + named.map { SourceKeyring($0, origin: .confirmed) }
         return try Rescue(inputs).authKeys.state.keys.secrets[name]?.key
     }
 
@@ -64,7 +65,7 @@ import Testing
         #expect(try key(of: name, from: damaged(), [new, old], named: [old]) == old.keys[name]?.key)
     }
 
-    @Test func `only a key from after the store's last commit replaces that of a client`() throws {
+    @Test func `a keyring that was only found never replaces a key of the store`() throws {
         let name = Self.administrator
         let store = try StoreSource(name: "old", DamagedStore().store)
         let stored = try #require(try key(of: name, from: store, []))
@@ -72,7 +73,7 @@ import Testing
         let (foreign, rotated) = (ring(name, created: lastCommit), ring(name, created: lastCommit.adding(1)))
         let revoked = KeyRing([name: EntityAuth(key: stored)])
         #expect(try key(of: name, from: store, [foreign]) == stored)
-        #expect(try key(of: name, from: store, [rotated]) == rotated.keys[name]?.key)
+        #expect(throws: Rescue.Failure.self) { try key(of: name, from: store, [rotated]) }
         #expect(throws: Rescue.Failure.self) { try key(of: name, from: store, [revoked, rotated]) }
         #expect(
             try key(of: name, from: store, [revoked, rotated], named: [rotated]) == rotated.keys[name]?.key)
@@ -97,6 +98,27 @@ import Testing
         #expect(try key(of: name, from: store, [current, newer]) == current.keys[name]?.key)
     }
 
+    @Test(arguments: [true, false])
+    func `an OSD's keyring counts if its directory names this cluster`(isOwn: Bool) throws {
+        let name = Self.administrator
+        let store = try StoreSource(name: "old", DamagedStore().store)
+        let newer = ring(name, created: try #require(StoreProfile(store).lastChange))
+        let fsid = try #require(store.newestOSDMap?.fsid)
+        var inputs = Rescue.Inputs()
+        (inputs.old, inputs.members) = ([store], [("a", nil)])
+        inputs.keyrings = [SourceKeyring(newer, origin: .osd(cluster: isOwn ? "\(fsid)" : "another"))]
+        #expect(try Rescue(inputs).authKeys.replaced == (isOwn ? [name] : []))
+    }
+
+    @Test func `an old monmap admits the secure keys that have replaced its weak ones`() throws {
+        let damaged = try DamagedStore(.tentacle)
+        let epoch = try #require(try damaged.store.version("monmap", "last_committed"))
+        try damaged.edit("monmap", "\(epoch)", as: MonMap.self) { $0.ciphers.allowed = [.aes] }
+        var inputs = Rescue.Inputs()
+        (inputs.old, inputs.members) = ([try StoreSource(name: "old", damaged.store)], [("a", nil)])
+        #expect(try Rescue(inputs).monMap.ciphers.allowed == [.aes, .aes256k])
+    }
+
     @Test func `the admin keyring is used if the store lacks its key, and other keyrings are not`() throws {
         let text = """
             [client.admin]
@@ -110,7 +132,7 @@ import Testing
         let ring = try KeyRing(text: text)
         var inputs = Rescue.Inputs()
         inputs.old = [try damaged()]
-        (inputs.keyrings, inputs.members) = ([ring], [("a", nil)])
+        (inputs.keyrings, inputs.members) = ([SourceKeyring(ring)], [("a", nil)])
         var rescue = try Rescue(inputs)
         #expect(
             rescue.authKeys.state.keys.secrets[Self.administrator]?.key == ring.keys[Self.administrator]?.key)

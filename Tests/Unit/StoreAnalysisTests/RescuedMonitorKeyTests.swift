@@ -11,10 +11,18 @@ import Testing
         return .generate(kind, now: UTime(seconds: second), using: &random)
     }
 
-    private func choice(binding: CryptoKey? = nil, _ copies: [CryptoKey], isCurrent: Bool = false)
-        -> RescuedMonitorKey
-    {
-        RescuedMonitorKey(binding: binding, copies: copies, ciphers: .strict, isCurrent: isCurrent)
+    private func choice(
+        binding: CryptoKey? = nil, _ keys: [CryptoKey], areNamed: Bool = true, isCurrent: Bool = false
+    ) -> RescuedMonitorKey {
+        let copies = keys.map {
+            KeyCopies.Copy(auth: EntityAuth(key: $0), file: "a keyring", isConfirmed: areNamed)
+        }
+        return RescuedMonitorKey(
+            binding: binding, copies: KeyCopies(copies), ciphers: .strict, isCurrent: isCurrent)
+    }
+
+    @Test func `found keyrings that disagree give way to a new key`() {
+        #expect(choice([key(.aes256k, at: 1), key(.aes256k, at: 2)], areNamed: false).key == nil)
     }
 
     @Test(arguments: [CryptoKey.Kind.aes, .aes256k])
@@ -27,7 +35,7 @@ import Testing
     @Test func `a key of a type that the cluster refuses is replaced`() {
         let result = choice([key(.aes, at: 1)])
         #expect(result.key == nil)
-        #expect(result.remark?.hasPrefix("a new one replaces the aes key") == true)
+        #expect(result.remark?.hasPrefix("a new one is generated") == true)
     }
 
     @Test func `the monitor's own key stays, with a remark if it is weak or outdated`() {

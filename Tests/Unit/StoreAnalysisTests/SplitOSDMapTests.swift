@@ -35,7 +35,7 @@ import Testing
         var inputs = Rescue.Inputs()
         inputs.old = stores ?? [store]
         inputs.seen = osds.enumerated().map { SeenMap(osd: Int32($0), map: $1) }
-        inputs.keyrings = [try Self.keyring(of: [0, 1, 2])]
+        inputs.keyrings = [SourceKeyring(try Self.keyring(of: [0, 1, 2]))]
         inputs.members = [("a", "10.0.0.1")]
         try inputs.chooseSide(ChosenSide(sources: ["a"], takesOSDMapFromOSDs: borrows))
         return try Rescue(inputs)
@@ -119,7 +119,8 @@ import Testing
     private static func collected(_ map: OSDMap, from osds: [Int32]) throws -> StoreSource {
         let store = MemoryStore()
         try store.apply(map.standaloneEpoch)
-        let keys = try RescuedAuth([], [keyring(of: osds)], osds: Set(osds), release: .pacific)
+        let keys = try RescuedAuth(
+            [], [SourceKeyring(keyring(of: osds))], fsid: .zero, osds: Set(osds), release: .pacific)
         try store.apply(keys.transaction(release: .pacific, barring: []))
         return try StoreSource(name: "maps", store)
     }

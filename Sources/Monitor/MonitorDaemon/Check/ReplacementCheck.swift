@@ -55,6 +55,9 @@ struct ReplacementCheck {
                 "the store \(QuorumFault.otherCluster.text), \(monitor.monmap.fsid), but the configuration has fsid \(fsid)"
             )
         }
+        // The installed version decides which options exist.
+        monitor.adoptReleases(of: configuration)
+        monitor.chooseVersion()
         checkKey(of: monitor, keyring ?? configuration.monitorKeyring)
         if let lockout = monitor.lockout { add("key", .warning, lockout) }
         checkOptions(monitor.options)
@@ -207,18 +210,13 @@ struct ReplacementCheck {
             add("options", .failed, "\(setting) is not supported; keep ceph-mon")
         }
         for warning in configuration.warnings { add("options", .warning, warning) }
-        if options.isSet(.auth_supported), options.table.option(named: "auth_supported") == nil {
-            add(
-                "options", .warning,
-                "auth_supported is ignored at this version of Ceph; set the three auth_*_required options")
-        }
+        if let warning = options.removedAuthOptionWarning { add("options", .warning, warning) }
         let ignored = options.withoutEffect.filter { !options.unsupported.contains($0) }
         if !ignored.isEmpty { add("options", .warning, "without effect: \(ignored.joined(separator: ", "))") }
         if findings.count == count { add("options", .passed, "none of the options without effect is set") }
     }
 
     private mutating func checkRelease(_ monitor: Monitor) {
-        monitor.adoptReleases(of: configuration)
         do {
             switch try ReleaseChoice(monitor: monitor).forecast() {
             case .stays: add("release", .passed, "stays at \(monitor.release)")

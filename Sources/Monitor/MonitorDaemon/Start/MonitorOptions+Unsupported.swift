@@ -21,4 +21,11 @@ extension MonitorOptions {
         }
         return names.map { "\($0) = \(string($0))" }
     }
+
+    /// A warning if `auth_supported` is set at a version of Ceph that no longer has it.
+    var removedAuthOptionWarning: String? {
+        guard isSet(.auth_supported), table.option(named: "auth_supported") == nil else { return nil }
+        return "ignoring auth_supported, which was removed in 19.2.6 and 20.2.4; use auth_cluster_required, "
+            + "auth_service_required and auth_client_required"
+    }
 }

@@ -1,3 +1,5 @@
+import CephCluster
+import CephEncoding
 import ClusterArchive
 import FoundationEssentials
 import Glibc
@@ -52,7 +54,7 @@ struct HostSearch {
 
     /// Classifies a path that the operator gave. A path that is not itself a source is searched.
     init(given path: String) {
-        if path.hasSuffix("keyring"), BackupFile.isFile(path) {
+        if Self.isKeyring(path) {
             keyrings = [path]
         } else if BackupFile.isFile(path) || BackupStore.canOpen(path) || Self.hasStoreData(path) {
             // A corrupt backup comes with the newest intact snapshot before it, unless the operator has chosen a date.
@@ -125,6 +127,14 @@ struct HostSearch {
     /// Whether a path is a backup, an archive or a store, judged by its contents.
     private static func hasStoreData(_ path: String) -> Bool {
         BackupFile.isBackup(path) || Archive.isArchive(path) || isStore(path)
+    }
+
+    /// A damaged keyring is known by its name, so that the recovery can say what is wrong with it.
+    private static func isKeyring(_ path: String) -> Bool {
+        guard BackupFile.isFile(path), !BackupFile.isBackup(path) else { return false }
+        let bytes = try? FileSystem.contents(of: path, limit: 16 << 20)
+        return path.hasSuffix("keyring")
+            || bytes.flatMap { try? KeyRing(text: String(cephBytes: $0)) }?.keys.isEmpty == false
     }
 
     private static func isStore(_ path: String) -> Bool {

@@ -49,17 +49,21 @@ package struct RecoverySources {
         // A keyring does not name its cluster, so only its directory and its secrets show that.
         let excluded = Set(foreign.flatMap { origins[$0.name] ?? [] })
         for path in keyrings {
-            let count = inputs.keyrings.count
-            try readKeyrings(path, outside: excluded)
-            if !found.contains(path), BackupFile.isFile(path) {
-                inputs.namedKeyrings += inputs.keyrings[count...]
+            let isNamed = !found.contains(path) && BackupFile.isFile(path)
+            for file in try Self.keyringFiles(at: path) where !excluded.contains(FileSystem.parent(of: file))
+            {
+                readKeyring(file, named: name(file), origin: isNamed ? .confirmed : .found)
             }
         }
         for path in old where !excluded.contains(path) {
-            readKeyring((try? RocksDBBackup(path))?.keyring ?? "\(path)/keyring")
+            let file = (try? RocksDBBackup(path))?.keyring ?? "\(path)/keyring"
+            readKeyring(file, named: name(file), origin: origins[name(path)] == nil ? .found : .confirmed)
         }
-        for osd in osds where !excluded.contains(osd.path) { osd.keyrings.forEach { readKeyring($0) } }
-        inputs.keyringPaths = inputs.keyringPaths.map(name)
+        for osd in osds where !excluded.contains(osd.path) {
+            for file in osd.keyrings {
+                readKeyring(file, named: name(file), origin: .osd(cluster: osd.cluster))
+            }
+        }
         inputs.dropKeys(of: foreign)
     }
 
@@ -106,22 +110,20 @@ package struct RecoverySources {
 
     // MARK: Keyrings
 
-    private mutating func readKeyrings(_ path: String, outside excluded: Set<String>) throws {
+    private static func keyringFiles(at path: String) throws -> [String] {
         try translated { try FileSystem.requireReadAccess(to: path) }
         let names = BackupFile.isFile(path) ? nil : try? FileSystem.paths(below: path)
-        let files = names?.sorted().filter { $0.hasSuffix("keyring") }.map { "\(path)/\($0)" } ?? [path]
-        for file in files where !excluded.contains(FileSystem.parent(of: file)) { readKeyring(file) }
+        return names?.sorted().filter { $0.hasSuffix("keyring") }.map { "\(path)/\($0)" } ?? [path]
     }
 
-    private mutating func readKeyring(_ path: String) {
+    private mutating func readKeyring(_ path: String, named name: String, origin: SourceKeyring.Origin) {
         guard FileSystem.exists(path) else { return }
         guard let bytes = try? FileSystem.contents(of: path, limit: 16 << 20) else {
             return warnings.append("skipping \(path): the file cannot be read, or is too large for a keyring")
         }
         do {
             let ring = try KeyRing(bytes: ByteBuffer(bytes: bytes))
-            inputs.keyrings.append(ring)
-            inputs.keyringPaths.append(path)
+            inputs.keyrings.append(SourceKeyring(ring, name: name, origin: origin))
             warnings += [ring.exposureWarning(forFile: path)].compactMap(\.self)
         } catch {
             warnings.append("skipping \(path): not a valid keyring: \(error)")

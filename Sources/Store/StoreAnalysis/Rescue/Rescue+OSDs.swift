@@ -57,7 +57,7 @@ extension Rescue {
     /// The OSDs whose disks are encrypted, by their UUIDs: each has a lockbox entity for fetching its disk key.
     var encryptedOSDs: Set<String> {
         let lists = inputs.old.compactMap { RescuedAuth.newest(in: $0)?.state.keys.secrets.keys }.joined()
-        let names = lists + inputs.keyrings.flatMap { $0.keys.keys }
+        let names = lists + inputs.keyrings.flatMap { $0.ring.keys.keys }
         let existing = Set(osdMap.osdNumbers.filter(osdMap.exists).map { "\(osdMap.osdUUIDs[Int($0)])" })
         return Set(
             names.filter { $0.type == .client && $0.id.hasPrefix("osd-lockbox.") }

@@ -276,24 +276,41 @@ extension Rescue {
     }
 
     private var differingKeys: [RescueLoss] {
-        func describe(_ name: AuthEntityName) -> String {
-            authKeys.state.keys.secrets[name].map {
-                "\(name) (the key of \($0.key.created.toTheSecond) UTC is used)"
-            } ?? "\(name)"
+        var losses: [RescueLoss] = []
+        if !authKeys.replaced.isEmpty {
+            losses.append(
+                RescueLoss(
+                    what: "the old keys of \(authKeys.replaced.map(\.description).joined(separator: ", "))",
+                    meaning: "their keyrings have newer keys, which take precedence"))
         }
-        func loss(_ what: String, _ names: [AuthEntityName], _ meaning: String) -> [RescueLoss] {
-            guard !names.isEmpty else { return [] }
-            return [
-                RescueLoss(what: "\(what) \(names.map(describe).joined(separator: ", "))", meaning: meaning)
-            ]
+        let unused = authKeys.disputed.flatMap { name in
+            let files =
+                authKeys.copies[name]?.files(differingFrom: authKeys.state.keys.secrets[name]?.key) ?? []
+            return files.map { "\(name) in \($0)" }
         }
-        return loss(
-            "the old keys of", authKeys.replaced, "their keyrings have newer keys, which take precedence")
-            + loss(
-                "other keys of", authKeys.disputed,
-                "some of their keyrings differ from the new store, and will not work. To use one of those, "
-                    + "give it the caps lines that `ceph auth get` shows, and run "
-                    + "`ceph -n mon. -k DATA_DIRECTORY/keyring auth import -i KEYRING`")
+        if !unused.isEmpty {
+            losses.append(
+                RescueLoss(
+                    what: "other keys of \(unused.joined(separator: ", "))",
+                    meaning:
+                        "they differ from the new store, and will not work. To use one of those, give it the caps lines that "
+                        + "`ceph auth get` shows, and run `ceph -n mon. -k DATA_DIRECTORY/keyring auth import -i KEYRING`"
+                ))
+        }
+        return losses + unconfirmedAdministrator
+    }
+
+    private var unconfirmedAdministrator: [RescueLoss] {
+        let name = AuthEntityName(.client, "admin")
+        guard authKeys.added.contains(name), let copy = authKeys.copies[name]?.chosen, !copy.isConfirmed
+        else { return [] }
+        return [
+            RescueLoss(
+                what: "the record of \(name)",
+                meaning:
+                    "its key comes from \(copy.file). If that key is revoked or another cluster's, pass the right keyring as an argument"
+            )
+        ]
     }
 
     /// Most changes leave no trace on OSDs, so no source can prove that it has the last commit.

@@ -6,7 +6,7 @@ extension Rescue.Inputs {
     package mutating func dropKeys(of foreign: [StoreSource]) {
         let known = foreign.compactMap { RescuedAuth.newest(in: $0)?.state.keys.secrets }
         for index in keyrings.indices {
-            keyrings[index].keys.removeAll { name, auth in
+            keyrings[index].ring.keys.removeAll { name, auth in
                 known.contains { $0[name]?.key.secret == auth.key.secret }
             }
         }

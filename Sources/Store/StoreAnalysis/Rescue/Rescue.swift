@@ -35,11 +35,7 @@ package struct Rescue {
         package var installed: [Int]?
         /// The key of `mon.` in the data directory of the new monitor, whose keyring is kept.
         package var ownMonitorKey: CryptoKey?
-        package var keyrings: [KeyRing] = []
-        /// The file of each of ``keyrings``.
-        package var keyringPaths: [String] = []
-        /// Those of ``keyrings`` that the operator has named.
-        package var namedKeyrings: [KeyRing] = []
+        package var keyrings: [SourceKeyring] = []
         /// The monitors of the new cluster: names, with addresses where they are new or change.
         package var members: [(name: String, address: String?)] = []
 
@@ -93,14 +89,8 @@ package struct Rescue {
         splitOSDs = inputs.splitOSDs(of: osdMaps).sorted()
         keptOutOSDs = Set(splitOSDs + inputs.outdatedOSDs(of: osdMaps)).sorted()
         let osds = Set(osdMaps.map.osdNumbers.filter(osdMaps.map.exists) + keptOutOSDs)
-        // ceph-objectstore-tool also collects the OSDs' keys.
-        let collected = inputs.collected.compactMap {
-            RescuedAuth.newest(in: $0).map { KeyRing($0.state.keys) }
-        }
-        let own = inputs.ownMonitorKey.map { [KeyRing([AuthEntityName(.mon): EntityAuth(key: $0)])] } ?? []
-        let trusted = collected + inputs.namedKeyrings + own
-        let rings = (collected + inputs.keyrings + own).map(\.withoutEmptyKeys)
-        authKeys = RescuedAuth(old, rings, trusted: trusted, osds: osds, release: .newest)
+        let keyrings = inputs.allKeyrings
+        authKeys = RescuedAuth(old, keyrings, fsid: fsid, osds: osds, release: .newest)
         services = RescuedService.kinds.compactMap {
             RescuedService($0, in: $0.service == StorePrefix.keyValues ? inputs.configKeySources : old)
         }
@@ -123,54 +113,13 @@ package struct Rescue {
         monMap = new
         if monMapSource == nil { deduceSettings() }
         // The keys have helped to find the release, which now rules some of them out.
-        authKeys = RescuedAuth(
-            old, rings, trusted: trusted, osds: osds, release: releaseOfKeys)
+        if releaseOfKeys < .squid {
+            authKeys = RescuedAuth(old, keyrings, fsid: fsid, osds: osds, release: releaseOfKeys)
+        }
         try requireDecidedKeys()
-        admitSecureKeys()
+        monMap.ciphers = ciphersWithSecureKeys
         monMap.lastChanged = max(monMap.lastChanged, inputs.now ?? .zero)
         lastHolders = findLastHolders()
-    }
-
-    private func requireDecidedKeys() throws {
-        guard !authKeys.undecided.isEmpty else { return }
-        let lines = authKeys.undecided.flatMap { name in
-            zip(inputs.keyrings, inputs.keyringPaths).compactMap { ring, path in
-                ring.keys[name].map { "\(name), key of \($0.key.created.toTheSecond) UTC in \(path)" }
-            }
-        }
-        throw Failure(
-            description:
-                "nothing written: keyrings disagree, and some may be outdated or belong to another cluster. For each entity, pass "
-                + "the file with its current key as an argument, under a name that ends in 'keyring'. Found: "
-                + lines.joined(separator: "; "))
-    }
-
-    /// An old monmap may be from before the cluster replaced its weak keys.
-    private mutating func admitSecureKeys() {
-        let keys = authKeys.state.keys.secrets.values.map(\.key) + [inputs.ownMonitorKey].compactMap(\.self)
-        monMap.ciphers = monMap.ciphers.allowing(keys.filter(\.kind.isSecure))
-    }
-
-    /// The keys of `mon.` in the keyrings.
-    private var foundMonitorKeys: [EntityAuth] {
-        inputs.keyrings.compactMap { $0.withoutEmptyKeys.keys[AuthEntityName(.mon)] }
-    }
-
-    /// The key of `mon.`; nil if no source has one that the cluster can use.
-    package var monitorKey: CryptoKey? { monitorKeyChoice.key }
-
-    var monitorKeyChoice: RescuedMonitorKey {
-        RescuedMonitorKey(
-            binding: authKeys.state.keys.secrets[AuthEntityName(.mon)]?.key ?? inputs.ownMonitorKey,
-            copies: foundMonitorKeys.map(\.key).filter { $0.isReadable(at: releaseOfKeys) },
-            ciphers: monMap.ciphers, isCurrent: authKeys.source != nil)
-    }
-
-    /// The release whose key types the cluster can read. The first versions of 19.2 and 20.2 know only those of 18.2.
-    private var releaseOfKeys: CephRelease {
-        let facts = ClusterFacts(installed: inputs.installed, keys: KeyRing(authKeys.state.keys))
-        if monMap.hasCiphers || facts.provesSecureCipher { return release }
-        return facts.installedHasAES256K(at: release) == false ? .reef : release
     }
 
     /// The key type that the cluster's monitors accept.
@@ -310,7 +259,7 @@ package struct Rescue {
             installed: inputs.installed, keys: KeyRing(authKeys.state.keys),
             osdRelease: osdMap.requireOSDRelease)
         // An upgraded cluster replaces this key first. A weak copy may be outdated, and must not admit its cipher.
-        if let secure = foundMonitorKeys.first(where: \.key.kind.isSecure) {
+        if let secure = monitorKeyCopies.all.first(where: \.key.kind.isSecure)?.auth {
             facts.keys.keys[AuthEntityName(.mon)] = secure
         }
         let first = FirstMonMap(monMap, facts: facts)

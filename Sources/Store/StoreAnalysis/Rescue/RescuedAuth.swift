@@ -12,13 +12,15 @@ package struct RescuedAuth {
     package private(set) var version: UInt64
     /// The old store that provided the auth database; nil if no store has one.
     let source: StoreSource?
+    /// What the keyrings have for each entity.
+    let copies: CephMap<AuthEntityName, KeyCopies>
     /// Entities whose keys come from keyrings.
     package private(set) var added: [AuthEntityName] = []
     /// Entities whose keyring has a newer key than the old auth database.
     package private(set) var replaced: [AuthEntityName] = []
     /// Entities with a keyring whose key is not used, because nothing shows it to be the current one.
     private(set) var disputed: [AuthEntityName] = []
-    /// Entities whose keyrings disagree, so that the operator must name one.
+    /// Entities whose sources disagree, so that the operator must name a keyring.
     private(set) var undecided: [AuthEntityName] = []
     /// Entities that are in keyrings, but not in the newest auth database. They may have been removed on purpose.
     package private(set) var leftOut: [AuthEntityName] = []
@@ -27,14 +29,14 @@ package struct RescuedAuth {
 
     /// - Parameters:
     ///   - old: stores of monitors.
-    ///   - rings: the keyrings of daemons and clients, and the keys that were collected from OSDs.
-    ///   - trusted: those that the operator has named, those that have come with this cluster's maps, and the monitor's own.
+    ///   - keyrings: those of daemons and clients, and the keys that were collected from OSDs.
     ///   - osds: the numbers of the OSDs that exist.
     ///   - release: the cluster's release. A key that it cannot read belongs to another cluster.
     init(
-        _ old: [StoreSource], _ rings: [KeyRing], trusted: [KeyRing] = [], osds: Set<Int32>,
+        _ old: [StoreSource], _ keyrings: [SourceKeyring], fsid: CephUUID, osds: Set<Int32>,
         release: CephRelease
     ) {
+        copies = KeyCopies.byEntity(in: keyrings, fsid: fsid, release: release)
         let lists = old.compactMap { source in Self.newest(in: source).map { (source: source, auth: $0) } }
         // A store that has lost its full version knows only the keys that have changed since.
         let best = lists.max {
@@ -51,29 +53,18 @@ package struct RescuedAuth {
             state.keys.secrets[name] = nil
         }
         let lastCommit = source.flatMap { StoreProfile($0).lastChange } ?? .zero
-        for (name, entries) in Self.entries(in: rings, at: release) {
-            let copies = KeyCopies(entries) { copy in trusted.contains { $0.keys[name]?.key == copy.key } }
+        for (name, copies) in copies {
             take(name, from: copies, after: lastCommit, osds)
             guard name.type != .mon, let used = state.keys.secrets[name]?.key else { continue }
-            if entries.contains(where: { $0.key.secret != used.secret }) { disputed.append(name) }
+            if !copies.files(differingFrom: used).isEmpty { disputed.append(name) }
         }
-        for name in rings.flatMap({ $0.unreadable(at: release) })
+        for name in keyrings.flatMap({ $0.ring.unreadable(at: release) })
         where name.type != .mon && !state.keys.secrets.contains(name) && !leftOut.contains(name) {
             leftOut.append(name)
         }
         // Global ids issued since that store are still in use. An OSD would mistake the requests of a second
         // client with the same id for retries by the first.
         state.maxGlobalID = max(state.maxGlobalID, AuthFull.firstGlobalID) &+ 100_000_000
-    }
-
-    private static func entries(in rings: [KeyRing], at release: CephRelease) -> CephMap<
-        AuthEntityName, [EntityAuth]
-    > {
-        var found: CephMap<AuthEntityName, [EntityAuth]> = [:]
-        for (name, auth) in rings.flatMap(\.keys) where auth.key.isReadable(at: release) {
-            found[name, default: []].append(auth)
-        }
-        return found
     }
 
     private mutating func take(
@@ -88,13 +79,13 @@ package struct RescuedAuth {
             return
         }
         guard name.type != .mon else { return }
-        guard let key = copies.key else {
+        guard let key = copies.chosen?.key else {
             // Only the administrator's key cannot be added later.
             return name == Self.administrator ? undecided.append(name) : leftOut.append(name)
         }
         // A daemon's own keyring has no capabilities, but another copy of its key may have them.
-        let entry = copies.all.first { $0.key == key && !$0.caps.isEmpty }
-        add(name, entry ?? EntityAuth(key: key), osds)
+        let entry = copies.all.first { $0.key == key && !$0.auth.caps.isEmpty }
+        add(name, entry?.auth ?? EntityAuth(key: key), osds)
     }
 
     private mutating func add(_ name: AuthEntityName, _ found: EntityAuth, _ osds: Set<Int32>) {
