@@ -110,6 +110,20 @@ import Testing
         #expect(try Rescue(inputs).authKeys.replaced == (isOwn ? [name] : []))
     }
 
+    @Test(arguments: [true, false])
+    func `a key from after the last commit counts if the configuration next to it names this cluster`(
+        isOwn: Bool
+    ) throws {
+        let name = Self.administrator
+        let store = try StoreSource(name: "old", DamagedStore().store)
+        let rotated = ring(name, created: try #require(StoreProfile(store).lastChange).adding(1))
+        let fsid = try #require(store.newestOSDMap?.fsid)
+        var inputs = Rescue.Inputs()
+        (inputs.old, inputs.members) = ([store], [("a", nil)])
+        inputs.keyrings = [SourceKeyring(rotated, origin: .configured(isOwn ? fsid : .zero))]
+        #expect((try? Rescue(inputs))?.authKeys.replaced == (isOwn ? [name] : nil))
+    }
+
     @Test func `an old monmap admits the secure keys that have replaced its weak ones`() throws {
         let damaged = try DamagedStore(.tentacle)
         let epoch = try #require(try damaged.store.version("monmap", "last_committed"))

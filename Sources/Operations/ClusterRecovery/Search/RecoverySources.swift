@@ -52,7 +52,8 @@ package struct RecoverySources {
             let isNamed = !found.contains(path) && BackupFile.isFile(path)
             for file in try Self.keyringFiles(at: path) where !excluded.contains(FileSystem.parent(of: file))
             {
-                readKeyring(file, named: name(file), origin: isNamed ? .confirmed : .found)
+                readKeyring(
+                    file, named: name(file), origin: isNamed ? .confirmed : Self.origin(ofFound: file))
             }
         }
         for path in old where !excluded.contains(path) {
@@ -114,6 +115,14 @@ package struct RecoverySources {
         try translated { try FileSystem.requireReadAccess(to: path) }
         let names = BackupFile.isFile(path) ? nil : try? FileSystem.paths(below: path)
         return names?.sorted().filter { $0.hasSuffix("keyring") }.map { "\(path)/\($0)" } ?? [path]
+    }
+
+    /// Ceph's programs read `CLUSTER.conf` together with `CLUSTER.NAME.keyring`.
+    private static func origin(ofFound file: String) -> SourceKeyring.Origin {
+        let cluster = file.split(separator: "/").last?.prefix { $0 != "." } ?? ""
+        let bytes = FileSystem.contents(ofRegularFile: "\(FileSystem.parent(of: file))/\(cluster).conf")
+        let fsid = bytes.flatMap { try? ConfigFile(saved: $0) }?.value(of: "fsid", in: ["global"])
+        return fsid.flatMap { CephUUID($0) }.map { .configured($0) } ?? .found
     }
 
     private mutating func readKeyring(_ path: String, named name: String, origin: SourceKeyring.Origin) {

@@ -10,6 +10,8 @@ struct KeyCopies {
         let file: String
         /// Whether the keyring is known to be this cluster's.
         let isConfirmed: Bool
+        /// Whether the host's clients use the keyring for this cluster. It may still be outdated.
+        var isConfigured = false
 
         var key: CryptoKey { auth.key }
     }
@@ -26,7 +28,9 @@ struct KeyCopies {
             let isConfirmed = keyring.isKnown(toBelongTo: fsid)
             for (name, auth) in keyring.ring.keys where auth.key.isReadable(at: release) {
                 found[name, default: []].append(
-                    Copy(auth: auth, file: keyring.name, isConfirmed: isConfirmed))
+                    Copy(
+                        auth: auth, file: keyring.name, isConfirmed: isConfirmed,
+                        isConfigured: keyring.origin == .configured(fsid)))
             }
         }
         return found.mapValues(KeyCopies.init)
@@ -44,7 +48,9 @@ struct KeyCopies {
     func key(inPlaceOf stored: CryptoKey, lastCommit: UTime) -> CryptoKey? {
         func isNewer(_ key: CryptoKey) -> Bool { key.secret != stored.secret && key.created > stored.created }
         if let newest = newestConfirmed?.key { return isNewer(newest) ? newest : stored }
-        return all.contains { isNewer($0.key) && $0.key.created > lastCommit } ? nil : stored
+        let later = all.filter { isNewer($0.key) && $0.key.created > lastCommit }
+        guard let newest = later.first else { return stored }
+        return later.contains { $0.isConfigured && $0.key == newest.key } ? newest.key : nil
     }
 
     /// The files that have another key than this one, each with the time of its key.

@@ -1,4 +1,3 @@
-import ByteText
 import CephCluster
 import CephEncoding
 import ClusterFounding
@@ -51,14 +50,12 @@ extension Rescue {
             guard stored != nil, let source = authKeys.source else {
                 return "\(name) has different keys in \(files)"
             }
-            let command =
-                "monstore-tool \(Escape.shellWord(source.name)) ask auth get \(Escape.shellWord("\(name)"))"
-            return
-                "\(name) has another key in \(files) than in \(source.name), whose keyring `\(command)` prints"
+            return "the key of \(name) in \(source.name) differs from that in \(files)"
         }
         throw Failure(
             description:
-                "nothing written: some keys are outdated or belong to another cluster. \(conflicts.joined(separator: "; ")). "
-                + "For each entity, pass a keyring with its current key as an argument")
+                "nothing written: \(conflicts.joined(separator: "; ")). If you have rotated a key, add the file with its current key to the "
+                + "command (for rescue, after --keyrings). If a file belongs to another cluster, move it away"
+        )
     }
 }

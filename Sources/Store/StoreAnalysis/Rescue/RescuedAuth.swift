@@ -127,10 +127,6 @@ package struct RescuedAuth {
 
     private static let administrator = AuthEntityName(.client, "admin")
 
-    private static func isDaemon(_ name: AuthEntityName) -> Bool {
-        [.osd, .mds, .mgr].contains(name.type)
-    }
-
     /// The capabilities that Ceph's own tools give to daemons and administrators.
     private static func usualCaps(of name: AuthEntityName) -> [(String, String)]? {
         switch (name.type, name.id) {

@@ -9,14 +9,16 @@ package struct SourceKeyring {
         case confirmed
         /// An OSD's data directory, which names its cluster.
         case osd(cluster: String?)
-        /// The search has found it.
+        /// The search has found it next to the configuration file of the same cluster name, which has this fsid.
+        case configured(CephUUID)
+        /// The search has found it elsewhere.
         case found
     }
 
     var ring: KeyRing
     /// The file, as shown in reports.
     let name: String
-    private let origin: Origin
+    let origin: Origin
 
     package init(_ ring: KeyRing, name: String = "a keyring", origin: Origin = .found) {
         (self.ring, self.name, self.origin) = (ring.withoutEmptyKeys, name, origin)
