@@ -54,6 +54,7 @@ public struct CephFeatures: OptionSet, Hashable, Sendable {
     public static let crushV4 = CephFeatures(bit: 48)
     public static let serverSquid = CephFeatures(bit: 49, incarnation: 2)
     public static let serverTentacle = CephFeatures(bit: 50, incarnation: 2)
+    public static let serverUmbrella = CephFeatures(bit: 52, incarnation: 2)
     public static let newOSDOpEncoding = CephFeatures(bit: 56)
     public static let serverJewel = CephFeatures(bit: 57)
     public static let crushTunables5 = CephFeatures(bit: 58)
@@ -71,9 +72,11 @@ public struct CephFeatures: OptionSet, Hashable, Sendable {
     public static let reef = CephFeatures(rawValue: 0x3f01_cfbf_fffd_ffff)
     /// The features that Ceph 20.2.4 announces.
     public static let tentacle = CephFeatures(rawValue: 0x3f07_ffff_fffd_ffff)
+    /// The features that Ceph 21.2.2 announces.
+    public static let umbrella = tentacle.union(.serverUmbrella)
 
-    /// The features that swift-ceph-mon announces. It supports the encodings of every release up to Tentacle.
-    public static let own = tentacle
+    /// The features that swift-ceph-mon announces. It supports the encodings of every release up to ``CephRelease/newest``.
+    public static let own = umbrella
 
     /// The newest release whose encodings a peer with these features can decode; never older than Pacific.
     public var readableRelease: CephRelease {
@@ -81,6 +84,7 @@ public struct CephFeatures: OptionSet, Hashable, Sendable {
         guard contains([.serverPacific, .serverQuincy]) else { return .pacific }
         let later: [(CephFeatures, CephRelease)] = [
             (.serverReef, .reef), (.serverSquid, .squid), (.serverTentacle, .tentacle),
+            (.serverUmbrella, .umbrella),
         ]
         return later.prefix { contains($0.0) }.last?.1 ?? .quincy
     }
@@ -94,7 +98,8 @@ public struct CephFeatures: OptionSet, Hashable, Sendable {
         case .reef: .reef
         case .squid:
             tentacle.subtracting([CephFeatures(bit: 44), CephFeatures(bit: 45), CephFeatures(bit: 50)])
-        default: .tentacle
+        case .tentacle: .tentacle
+        default: .umbrella
         }
     }
 

@@ -20,15 +20,18 @@ public struct CephRelease: RawRepresentable, Hashable, Sendable {
     public static let reef = CephRelease(rawValue: 18)
     public static let squid = CephRelease(rawValue: 19)
     public static let tentacle = CephRelease(rawValue: 20)
+    public static let umbrella = CephRelease(rawValue: 21)
     /// The newest release whose encodings are supported.
-    public static let newest = tentacle
+    public static let newest = umbrella
+    /// The release of a new cluster if nothing asks for another. It is not the newest, because a release can rise but not fall.
+    public static let ofNewClusters = tentacle
     /// In an incremental map, marks a release field as unchanged.
     public static let unchanged = CephRelease(rawValue: 255)
 
     private static let names = [
         "unknown", "argonaut", "bobtail", "cuttlefish", "dumpling", "emperor", "firefly", "giant", "hammer",
         "infernalis", "jewel", "kraken", "luminous", "mimic", "nautilus", "octopus", "pacific", "quincy",
-        "reef", "squid", "tentacle", "umbrella",
+        "reef", "squid", "tentacle", "umbrella", "vampire",
     ]
 
     public var name: String {

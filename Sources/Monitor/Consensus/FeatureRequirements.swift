@@ -92,6 +92,7 @@ package struct ReleaseRequirements {
         Self(.tentacle, .tentacle, .monTentacle, .serverTentacle),
         Self(.tentacle, .cephxAES256K, .monCephXAES256K, []),
         Self(.tentacle, .nvmeofBeaconDiff, .monNVMeofBeaconDiff, []),
+        Self(.umbrella, .umbrella, .monUmbrella, .serverUmbrella),
     ]
 
     /// Returns the requirements of a release.

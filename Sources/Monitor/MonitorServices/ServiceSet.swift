@@ -49,7 +49,7 @@ package final class ServiceSet {
             observations: observations,
             sources: { [unowned self] in all.map { ($0.name, $0.healthChecks) } },
             checkStaleStore: { [osdMaps] in osdMaps.storeGuard.addHealthCheck(&$0) },
-            crush: { [osdMaps] in osdMaps.committed.crush },
+            osdMap: { [osdMaps] in osdMaps.committed },
             daemonsByVersion: { [unowned self] in daemonsByVersion() }))
     private lazy var stretchCommands = StretchCommands(monMaps: monMaps, osdMaps: osdMaps)
 

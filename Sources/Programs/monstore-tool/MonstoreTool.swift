@@ -33,7 +33,7 @@ struct MonstoreTool: ParsableCommand {
             Exit status: 0 success, 1 not found, 64 usage error, 65 corrupt store, 66 not a store, 69 \
             unsupported store, 74 I/O error, 75 store in use.
             """,
-        version: "monstore-tool \(BuildIdentity.description), for stores of Ceph 10.2 to 20.2",
+        version: "monstore-tool \(BuildIdentity.description), for stores of Ceph 10.2 to 21.2",
         groupedSubcommands: [
             CommandGroup(name: "Inspection", subcommands: inspection),
             CommandGroup(

@@ -9,7 +9,7 @@ package struct FirstMonMap {
     }
 
     package private(set) var map: MonMap
-    /// Nil for a recovered cluster, and if nothing asks for less than the newest release.
+    /// Nil for a recovered cluster, and if nothing asks for a release.
     package private(set) var cause: Cause?
 
     /// - Parameter given: the members, with any release and ciphers that a tool has written.
@@ -49,7 +49,7 @@ package struct FirstMonMap {
         if let release = given.release, release >= .tentacle || !facts.hasSecureKey {
             return (min(release, .newest), .givenMap)
         }
-        return (.newest, nil)
+        return (.ofNewClusters, nil)
     }
 
     /// Whether a new cluster's version of Ceph has the cipher. Most installations of 19.2 do not.

@@ -12,8 +12,7 @@ import Testing
 
     init() throws { host = try BareHost() }
 
-    @Test func `without Ceph, a cluster has the newest release, only aes256k and no insecure reclaim`() throws
-    {
+    @Test func `without Ceph, a cluster has release 20.2, only aes256k and no insecure reclaim`() throws {
         try host.monitor("--generate-keyring", harness.keyring)
         #expect(try host.monitor("--mkfs") == "")
         try host.whileRunning {

@@ -18,7 +18,7 @@ package final class BootedOSDs<Host: SteppedMonitor> {
         var all = ["mon_allow_pool_delete": "true"]
         all["osd_pool_default_size"] = "2"
         all.merge(settings) { $1 }
-        features = release >= .tentacle ? .tentacle : release >= .reef ? .reef : .all
+        features = release >= .tentacle ? .all(of: release) : release >= .reef ? .reef : .all
         (monitor, environment) = try Host.newCluster(
             options: MonitorOptions(all), release: release)
         for osd in 0..<osds {

@@ -4,13 +4,15 @@ import Foundation
 /// `CEPH_TENTACLE_ROOT`. Using it requires root privileges.
 package struct CephRoot: Sendable {
     package let path: String
-    /// The release name: `reef`, `squid` or `tentacle`.
+    /// The release name: `reef`, `squid`, `tentacle` or `umbrella`.
     package let release: String
 
     package static let reef = CephRoot(release: "reef")
     package static let tentacle = CephRoot(release: "tentacle")
     /// `CEPH_SQUID_ROOT`: a root of 20.2 whose `ceph-mon`, `ceph-authtool` and `monmaptool` are those of 19.2, which Debian lacks.
     package static let squid = CephRoot(release: "squid")
+    /// `CEPH_UMBRELLA_ROOT`: such a root with the programs of 21.2.
+    package static let umbrella = CephRoot(release: "umbrella")
     /// The roots that the environment names, and in which all programs are of one release.
     package static let all = [reef, tentacle].compactMap { $0 }
 

@@ -60,7 +60,9 @@ package final class OwnCluster {
         harness = try ClusterHarness(
             in: directory, fsid: fsid, addresses: addresses, engine: engine, authentication: authentication,
             options: "mon_initial_members = \(names.joined(separator: ","))\n\(options)", root: root)
-        if let root, root.release == "squid" { launcher = try root.launcher(in: directory) }
+        if let root, ["squid", "umbrella"].contains(root.release) {
+            launcher = try root.launcher(in: directory)
+        }
         try harness.makeKeyring(setup?.authtoolArguments ?? [])
         try harness.makeMonMap(zip(names, addresses).map { ($0, $1) }, setup?.monmaptoolArguments ?? [])
         for name in names { try makeStore(name) }

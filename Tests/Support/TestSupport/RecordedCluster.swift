@@ -14,7 +14,7 @@ package struct RecordedCluster: Sendable {
     /// The 16.2 cluster, unpacked once for all read-only tests.
     package static let shared = Result { try RecordedCluster() }
 
-    /// - Parameter name: `pacific-rich`, `reef-rich` or `tentacle-rich`.
+    /// - Parameter name: `pacific-rich`, `reef-rich`, `tentacle-rich` or `umbrella-rich`.
     package init(_ name: String = "pacific-rich") throws {
         self.name = name
         directory = try TemporaryDirectory()

@@ -213,7 +213,7 @@ import Testing
                 context: context,
                 .init(
                     observations: Self.soleMember(of: context), sources: { [("osdmap", { checks })] },
-                    checkStaleStore: { _ in }, crush: { OSDMap().crush }, daemonsByVersion: { [:] }))
+                    checkStaleStore: { _ in }, osdMap: { OSDMap() }, daemonsByVersion: { [:] }))
         }
         let status = try pair.replay(\.service.report.status) {
             try $0.run("health mute", ["code": "OSD_DOWN"])

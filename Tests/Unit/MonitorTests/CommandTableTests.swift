@@ -41,22 +41,25 @@ import Testing
     }
 
     /// Backported commands come last, so the order is not compared.
-    @Test func `a cluster of 19.2.9 has the commands of that ceph-mon`() throws {
-        let (monitor, _) = try TestEnvironment.newCluster(release: .squid)
+    @Test(arguments: [(CephRelease.squid, "19.2.9"), (.umbrella, "21.2.2")])
+    func `a cluster has the commands of the installed point release`(release: CephRelease, version: String)
+        throws
+    {
+        let (monitor, _) = try TestEnvironment.newCluster(release: release)
         try monitor.run(
             "mon feature set", ["feature_name": "cephx_auth_aes256k", "yes_i_really_mean_it": .bool(true)])
-        monitor.installedVersion = ProgramVersion(number: "19.2.9", commit: "abc", release: .squid)
+        monitor.installedVersion = ProgramVersion(number: version, commit: "abc", release: release)
         monitor.chooseVersion()
         let reply = try monitor.ask("get_command_descriptions").output.cephText
         let own = descriptions(reply.replacing(/"help":"[^"]*"/, with: #""help":"""#))
         let real = descriptions(
-            String(decoding: try Fixtures.data("commands/descriptions-squid.json"), as: UTF8.self))
+            String(decoding: try Fixtures.data("commands/descriptions-\(release).json"), as: UTF8.self))
         #expect(real.count > 340)
         #expect(Set(own).symmetricDifference(real) == [])
     }
 
     /// `ceph -h` omits commands without help.
-    @Test(arguments: [CephRelease.pacific, .quincy, .reef, .squid, .tentacle])
+    @Test(arguments: [CephRelease.pacific, .quincy, .reef, .squid, .tentacle, .umbrella])
     func `every command has one line of help`(release: CephRelease) {
         let commands = CommandTable.all[release]
         #expect(commands.count > 340)

@@ -36,7 +36,7 @@ import Testing
 
     @Test func `a map without a release is not taken for the oldest one`() {
         #expect(MonMap().release == nil)
-        #expect(first(nil).release == .newest)
+        #expect(first(nil).release == .tentacle)
         #expect(first(nil).ciphers == .strict)
     }
 

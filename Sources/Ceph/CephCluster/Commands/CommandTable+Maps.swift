@@ -195,7 +195,8 @@ extension CommandTable {
         value:String
          mon rw choose the cephx ciphers that are allowed, preferred, or used for service keys
          plan: access
-        mon enable_stretch_mode tiebreaker_mon:String new_crush_rule:String dividing_bucket:String
+        mon enable_stretch_mode -umbrella:tiebreaker_mon:String +umbrella:tiebreaker_mon:String? \
+        new_crush_rule:String dividing_bucket:String
          mon rw turn the cluster into a two-site stretch cluster with a tiebreaker monitor
          plan: monitors placement pools
         +squid mon disable_stretch_mode crush_rule:String? yes_i_really_mean_it:Bool?

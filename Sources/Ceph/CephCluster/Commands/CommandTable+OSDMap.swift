@@ -223,7 +223,7 @@ extension CommandTable {
          osd rw turn off a cluster-wide osdmap flag
          plan: health placement
         osd require-osd-release release:Choices,strings=-reef:luminous|-reef:mimic|-reef:nautilus|octopus|pacific|\
-        +quincy:quincy|+reef:reef|+squid:squid|+tentacle:tentacle yes_i_really_mean_it:Bool?
+        +quincy:quincy|+reef:reef|+squid:squid|+tentacle:tentacle|+umbrella:umbrella yes_i_really_mean_it:Bool?
          osd rw refuse OSDs older than <release> and enable its features; last step of an upgrade
          plan: daemons
         osd down ids:String* definitely_dead:Bool?

@@ -145,7 +145,7 @@ extension CommandTable {
         osd pool rename srcpool:Poolname destpool:Poolname +quincy:yes_i_really_mean_it:Bool?
          osd rw give a pool a new name
          plan: pools
-        osd pool get pool:Poolname var:Choices,strings=size|min_size|pg_num|pgp_num|crush_rule|hashpspool|\
+        -umbrella osd pool get pool:Poolname var:Choices,strings=size|min_size|pg_num|pgp_num|crush_rule|hashpspool|\
         nodelete|nopgchange|nosizechange|write_fadvise_dontneed|noscrub|nodeep-scrub|hit_set_type|hit_set_period|\
         hit_set_count|hit_set_fpp|use_gmt_hitset|target_max_objects|target_max_bytes|cache_target_dirty_ratio|\
         cache_target_dirty_high_ratio|cache_target_full_ratio|cache_min_flush_age|cache_min_evict_age|\
@@ -157,7 +157,20 @@ extension CommandTable {
         pg_num_max|target_size_bytes|target_size_ratio|dedup_tier|dedup_chunk_algorithm|dedup_cdc_chunk_size|\
         +quincy:eio|bulk|+squid:read_ratio|+tentacle:pct_update_delay|+tentacle:allow_ec_optimizations
          osd r print one setting of a pool, or 'all'
-        osd pool set pool:Poolname var:Choices,strings=size|min_size|pg_num|pgp_num|pgp_num_actual|crush_rule|\
+        +umbrella osd pool get pool:Poolname var:Choices,strings=all|allow_ec_optimizations|allow_ec_overwrites|\
+        bulk|cache_min_evict_age|cache_min_flush_age|cache_target_dirty_high_ratio|cache_target_dirty_ratio|\
+        cache_target_full_ratio|compression_algorithm|compression_max_blob_size|compression_min_blob_size|\
+        compression_mode|compression_required_ratio|crush_rule|csum_max_block|csum_min_block|csum_type|\
+        deep_scrub_interval|dedup_cdc_chunk_size|dedup_chunk_algorithm|dedup_tier|ec_coding_shard_count|\
+        ec_data_shard_count|eio|erasure_code_profile|fast_read|fingerprint_algorithm|hashpspool|hit_set_count|\
+        hit_set_fpp|hit_set_grade_decay_rate|hit_set_period|hit_set_search_last_n|hit_set_type|\
+        min_read_recency_for_promote|min_size|min_write_recency_for_promote|nodeep-scrub|nodelete|nopgchange|\
+        noscrub|nosizechange|pct_update_delay|pg_autoscale_bias|pg_autoscale_mode|pg_num|pg_num_max|pg_num_min|\
+        pgp_num|read_ratio|recovery_op_priority|recovery_priority|scrub_max_interval|scrub_min_interval|\
+        scrub_priority|size|supports_omap|target_max_bytes|target_max_objects|target_size_bytes|\
+        target_size_ratio|use_gmt_hitset|write_fadvise_dontneed
+         osd r print one setting of a pool, or 'all'
+        -umbrella osd pool set pool:Poolname var:Choices,strings=size|min_size|pg_num|pgp_num|pgp_num_actual|crush_rule|\
         hashpspool|nodelete|nopgchange|nosizechange|write_fadvise_dontneed|noscrub|nodeep-scrub|hit_set_type|\
         hit_set_period|hit_set_count|hit_set_fpp|use_gmt_hitset|target_max_bytes|target_max_objects|\
         cache_target_dirty_ratio|cache_target_dirty_high_ratio|cache_target_full_ratio|cache_min_flush_age|\
@@ -168,6 +181,21 @@ extension CommandTable {
         csum_max_block|allow_ec_overwrites|fingerprint_algorithm|pg_autoscale_mode|pg_autoscale_bias|pg_num_min|\
         pg_num_max|target_size_bytes|target_size_ratio|dedup_tier|dedup_chunk_algorithm|dedup_cdc_chunk_size|\
         +quincy:eio|bulk|+squid:read_ratio|+tentacle:pct_update_delay|+tentacle:allow_ec_optimizations \
+        val:String yes_i_really_mean_it:Bool?
+         osd rw change a setting of a pool
+         plan: pools placement
+        +umbrella osd pool set pool:Poolname var:Choices,strings=allow_ec_optimizations|allow_ec_overwrites|bulk|\
+        cache_min_evict_age|cache_min_flush_age|cache_target_dirty_high_ratio|cache_target_dirty_ratio|\
+        cache_target_full_ratio|compression_algorithm|compression_max_blob_size|compression_min_blob_size|\
+        compression_mode|compression_required_ratio|crush_rule|csum_max_block|csum_min_block|csum_type|\
+        deep_scrub_interval|dedup_cdc_chunk_size|dedup_chunk_algorithm|dedup_tier|eio|fast_read|\
+        fingerprint_algorithm|hashpspool|hit_set_count|hit_set_fpp|hit_set_grade_decay_rate|hit_set_period|\
+        hit_set_search_last_n|hit_set_type|min_read_recency_for_promote|min_size|min_write_recency_for_promote|\
+        nodeep-scrub|nodelete|nopgchange|noscrub|nosizechange|pct_update_delay|pg_autoscale_bias|\
+        pg_autoscale_mode|pg_num|pg_num_max|pg_num_min|pgp_num|pgp_num_actual|read_ratio|recovery_op_priority|\
+        recovery_priority|scrub_max_interval|scrub_min_interval|scrub_priority|set_pool_flags|size|\
+        target_max_bytes|target_max_objects|target_size_bytes|target_size_ratio|unset_pool_flags|use_gmt_hitset|\
+        write_fadvise_dontneed \
         val:String yes_i_really_mean_it:Bool?
          osd rw change a setting of a pool
          plan: pools placement

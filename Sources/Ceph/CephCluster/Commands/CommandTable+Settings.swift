@@ -85,6 +85,8 @@ extension CommandTable {
          plan: daemons
         +tentacle nvme-gw show pool:String group:String
          mon r print the gateways of a group with their availability and ANA states
+        +umbrella nvme-gw show-all
+         mon r print the gateways of all groups
         +tentacle nvme-gw listeners pool:String group:String
          mon r print the listeners of each subsystem in a gateway group
         +tentacle nvme-gw enable id:String pool:String group:String

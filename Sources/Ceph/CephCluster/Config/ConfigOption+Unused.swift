@@ -49,6 +49,9 @@ extension ConfigOption {
         mon_debug_dump_transactions mon_debug_extra_checks mon_debug_no_initial_persistent_features
         mon_debug_no_require_bluestore_for_ec_overwrites mon_debug_no_require_squid
         mon_debug_no_require_tentacle mon_debug_unsafe_allow_tier_with_nonempty_snaps mon_dns_srv_name
+        breakpad crimson_allow_pg_split mon_backup_cleanup_interval mon_backup_interval mon_backup_keep_daily
+        mon_backup_keep_hourly mon_backup_keep_last mon_backup_min_avail mon_backup_path
+        mon_debug_no_require_umbrella mon_warn_on_colocated_monitors openssl_conf
         mon_down_added_grace mon_down_mkfs_grace mon_down_uptime_grace mon_election_default_strategy
         mon_election_timeout mon_elector_ignore_propose_margin mon_elector_ping_divisor
         mon_elector_ping_timeout mon_enable_op_tracker mon_fake_pool_delete mon_force_quorum_join

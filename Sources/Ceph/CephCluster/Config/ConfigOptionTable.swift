@@ -70,7 +70,9 @@ public final class ConfigOptionTable: Sendable {
     /// cluster's release is known.
     @Sendable
     public static func option(named name: String) -> ConfigOption? {
-        [CephRelease.pacific, .newest, .reef, .squid].lazy.compactMap { at($0).option(named: name) }.first
+        [CephRelease.pacific, .tentacle, .newest, .reef, .squid].lazy.compactMap {
+            at($0).option(named: name)
+        }.first
     }
 
     /// The boolean option that `no_NAME` turns off; nil if NAME is not one.

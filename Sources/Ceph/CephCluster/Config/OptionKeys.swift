@@ -8,6 +8,7 @@ package enum BoolOption: String, CaseIterable, Sendable {
     case auth_allow_insecure_global_id_reclaim, auth_expose_insecure_global_id_reclaim
     case cephx_cluster_require_signatures, cephx_require_signatures, cephx_service_require_signatures
     case cephx_sign_messages, daemonize, debug_allow_any_pool_priority, enable_availability_tracking
+    case crimson_allow_pg_split, mon_warn_on_colocated_monitors
     case err_to_graylog, err_to_journald, err_to_stderr, err_to_syslog, fatal_signal_handlers
     case leveldb_compact_on_mount, leveldb_compression, log_coarse_timestamps, log_to_file, log_to_graylog
     case log_to_journald, log_to_stderr, log_to_syslog, mds_enforce_unique_name, mon_allow_pool_delete
@@ -17,7 +18,8 @@ package enum BoolOption: String, CaseIterable, Sendable {
     case mon_debug_dump_json, mon_debug_dump_transactions, mon_debug_no_initial_persistent_features
     case mon_debug_no_require_bluestore_for_ec_overwrites, mon_debug_no_require_pacific
     case mon_debug_no_require_quincy, mon_debug_no_require_reef, mon_debug_no_require_squid
-    case mon_debug_no_require_tentacle, mon_debug_unsafe_allow_tier_with_nonempty_snaps
+    case mon_debug_no_require_tentacle, mon_debug_no_require_umbrella
+    case mon_debug_unsafe_allow_tier_with_nonempty_snaps
     case mon_enable_op_tracker, mon_fake_pool_delete, mon_fast_failover, mon_force_quorum_join
     case mon_health_detail_to_clog, mon_health_to_clog, mon_mds_skip_sanity
     case mon_osd_adjust_down_out_interval, mon_osd_adjust_heartbeat_grace, mon_osd_auto_mark_auto_out_in
@@ -41,6 +43,7 @@ package enum IntOption: String, CaseIterable, Sendable {
     case cephx_cluster_require_version, cephx_require_version, cephx_service_require_version
     case filestore_merge_threshold, heartbeat_interval, leveldb_block_size, leveldb_cache_size
     case leveldb_write_buffer_size, log_graylog_port, log_max_recent, mon_client_bytes
+    case mon_backup_keep_daily, mon_backup_keep_hourly, mon_backup_keep_last, mon_backup_min_avail
     case mon_con_tracker_persist_interval, mon_config_key_max_entry_size, mon_daemon_bytes
     case mon_data_avail_crit, mon_data_avail_warn, mon_data_reserve, mon_data_size_warn
     case mon_election_default_strategy, mon_elector_ping_divisor, mon_globalid_prealloc
@@ -73,6 +76,7 @@ package enum IntOption: String, CaseIterable, Sendable {
 package enum FloatOption: String, CaseIterable, Sendable {
     case auth_mon_ticket_ttl, auth_service_ticket_ttl, mds_beacon_grace, mds_beacon_interval
     case mds_beacon_mon_down_grace, mgr_connect_retry_interval, mgr_tick_period, mon_accept_timeout_factor
+    case mon_backup_cleanup_interval, mon_backup_interval
     case mon_clock_drift_allowed, mon_clock_drift_warn_backoff, mon_con_tracker_score_halflife
     case mon_down_added_grace, mon_down_mkfs_grace, mon_down_uptime_grace, mon_election_timeout
     case mon_elector_ignore_propose_margin, mon_elector_ping_timeout, mon_fsmap_prune_threshold
@@ -102,7 +106,7 @@ package enum StringOption: String, CaseIterable, Sendable {
     case clog_to_monitors, clog_to_syslog, clog_to_syslog_facility, clog_to_syslog_level, crash_dir
     case debug_auth, debug_mon, debug_paxos, enable_experimental_unrecoverable_data_corrupting_features
     case erasure_code_dir, fsid, heartbeat_file, key, keyfile, keyring
-    case mon_metrics_addr, mon_rocksdb_options
+    case mon_backup_path, mon_metrics_addr, mon_rocksdb_options
     case log_file, log_graylog_host, log_stderr_prefix
     case mgr_initial_modules, mon_auth_emergency_allowed_ciphers, mon_cluster_log_file
     case mon_cluster_log_file_level, mon_cluster_log_level, mon_cluster_log_to_graylog

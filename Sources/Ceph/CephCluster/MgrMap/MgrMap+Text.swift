@@ -41,7 +41,12 @@ extension MgrMap: CephDumpable {
     /// The part of `ceph status` that is about managers.
     public func dumpSummary(to formatter: inout CephFormatter) {
         formatter.bool("available", isAvailable)
+        formatter.since(.umbrella) {
+            $0.string("active_name", activeName)
+            $0.stream("active_since", activeChange)
+        }
         formatter.int("num_standbys", standbys.count)
+        formatter.since(.umbrella) { $0.strings("standbys", each: "name", standbys.values.map(\.name)) }
         formatter.strings("modules", each: "module", modules)
         formatter.object("services") { for (name, uri) in services { $0.string(name, uri) } }
     }

@@ -18,6 +18,7 @@ public struct MonFeatures: OptionSet, Hashable, Sendable {
     public static let reef = MonFeatures(rawValue: 1 << 9)
     public static let squid = MonFeatures(rawValue: 1 << 10)
     public static let tentacle = MonFeatures(rawValue: 1 << 11)
+    public static let umbrella = MonFeatures(rawValue: 1 << 12)
     /// AES-256 keys for cephx.
     public static let cephxAES256K = MonFeatures(rawValue: 1 << 31)
     /// NVMe-oF gateways send differential beacons.
@@ -32,7 +33,7 @@ public struct MonFeatures: OptionSet, Hashable, Sendable {
     public static func supported(by release: CephRelease) -> MonFeatures {
         let additions: [(CephRelease, MonFeatures)] = [
             (.quincy, .quincy), (.reef, .reef), (.squid, .squid),
-            (.tentacle, [.tentacle, .cephxAES256K, .nvmeofBeaconDiff]),
+            (.tentacle, [.tentacle, .cephxAES256K, .nvmeofBeaconDiff]), (.umbrella, .umbrella),
         ]
         return additions.reduce(supported) { $1.0 <= release ? $0.union($1.1) : $0 }
     }
@@ -48,7 +49,7 @@ public struct MonFeatures: OptionSet, Hashable, Sendable {
         (.kraken, "kraken"), (.luminous, "luminous"), (.mimic, "mimic"), (.osdMapPrune, "osdmap-prune"),
         (.nautilus, "nautilus"), (.octopus, "octopus"), (.pacific, "pacific"),
         (.electorPinging, "elector-pinging"), (.quincy, "quincy"), (.reef, "reef"), (.squid, "squid"),
-        (.tentacle, "tentacle"), (.cephxAES256K, "cephx_auth_aes256k"),
+        (.tentacle, "tentacle"), (.umbrella, "umbrella"), (.cephxAES256K, "cephx_auth_aes256k"),
         (.nvmeofBeaconDiff, "nvmeof_beacon_diff"), (.reserved, "reserved"),
     ]
 
@@ -77,7 +78,8 @@ public struct MonFeatures: OptionSet, Hashable, Sendable {
     /// The release that the features of a quorum imply (`infer_ceph_release_from_mon_features`).
     public var impliedRelease: CephRelease {
         let releases: [(MonFeatures, CephRelease)] = [
-            (.tentacle, .tentacle), (.squid, .squid), (.reef, .reef), (.quincy, .quincy),
+            (.umbrella, .umbrella), (.tentacle, .tentacle), (.squid, .squid), (.reef, .reef),
+            (.quincy, .quincy),
             (.pacific, .pacific), (.octopus, .octopus), (.nautilus, .nautilus), (.mimic, .mimic),
             (.luminous, .luminous), (.kraken, .kraken),
         ]

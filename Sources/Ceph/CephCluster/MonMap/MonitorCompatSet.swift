@@ -19,6 +19,7 @@ extension CompatSet.Feature {
     public static let monReef = Self(15, "reef ondisk layout")
     public static let monSquid = Self(16, "squid ondisk layout")
     public static let monTentacle = Self(17, "tentacle ondisk layout")
+    public static let monUmbrella = Self(18, "umbrella ondisk layout")
     public static let monCephXAES256K = Self(31, "cephx auth aes256k")
     public static let monNVMeofBeaconDiff = Self(32, "nvmeof beacon diff")
 }
@@ -37,7 +38,7 @@ extension CompatSet {
     /// The features added by releases after 16.2.
     private static let additions: [(CephRelease, [Feature])] = [
         (.quincy, [.monQuincy]), (.reef, [.monReef]), (.squid, [.monSquid]),
-        (.tentacle, [.monTentacle, .monCephXAES256K, .monNVMeofBeaconDiff]),
+        (.tentacle, [.monTentacle, .monCephXAES256K, .monNVMeofBeaconDiff]), (.umbrella, [.monUmbrella]),
     ]
 
     /// The store features that a release's monitor supports, from 16.2 on.

@@ -35,7 +35,8 @@ extension ErasureCode {
         }
         let k = try fields.int("k", default: technique.defaults.k)
         let m = try fields.int("m", default: technique.defaults.m)
-        let w = try fields.int("w", default: technique.defaults.w)
+        let hasSafeWord = technique == .blaumRoth && fields.release >= .umbrella
+        let w = try fields.int("w", default: hasSafeWord ? 6 : technique.defaults.w)
         try fields.checkMapping(chunks: k.addingReportingOverflow(m).partialValue)
         try fields.check(dataChunks: k, codingChunks: m)
         try check(technique, k: k, m: m, w: w, fields)
@@ -128,7 +129,7 @@ extension ErasureCode {
         }
     }
 
-    private static func isPrime(_ number: Int) -> Bool {
+    static func isPrime(_ number: Int) -> Bool {
         // The plug-in's table of primes ends at 257.
         guard number > 1, number <= 257 else { return false }
         var divisor = 2

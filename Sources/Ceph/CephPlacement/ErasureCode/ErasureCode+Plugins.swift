@@ -20,24 +20,32 @@ extension ErasureCode {
         guard fields.release < .tentacle || m <= 32 else {
             throw fields.error("isa: m=\(m) should be less/equal than 32 : revert to m=32")
         }
-        if technique == "reed_sol_van" {
-            guard k <= 32 else {
-                throw fields.error("Vandermonde: m=\(m) should be less/equal than 32 : revert to k=32")
-            }
-            guard m <= 4 else {
-                throw fields.error(
-                    "Vandermonde: m=\(m) should be less than 5 to guarantee an MDS codec: revert to m=4")
-            }
-            guard m < 4 || k <= 21 else {
-                throw fields.error(
-                    "Vandermonde: k=\(k) should be less than 22 to guarantee an MDS codec with m=4: revert to k=21"
-                )
-            }
-        }
+        if technique == "reed_sol_van" { try checkVandermonde(k: k, m: m, &fields) }
         try fields.readPlacement()
         return ErasureCode(
             dataChunks: k, codingChunks: m, profile: fields.profile,
             padding: ChunkPadding(alignment: 32, isPerChunk: true))
+    }
+
+    /// A larger Vandermonde matrix might not recover every loss of `m` chunks. Since 21, the plug-in then takes a Cauchy matrix.
+    private static func checkVandermonde(k: Int, m: Int, _ fields: inout ProfileFields)
+        throws(ErasureCodeError)
+    {
+        let switches = fields.release >= .umbrella
+        guard k <= 32 else {
+            throw fields.error(
+                "Vandermonde: \(switches ? "k=\(k)" : "m=\(m)") should be less/equal than 32 : revert to k=32"
+            )
+        }
+        guard m > 4 || m == 4 && k > 21 else { return }
+        guard switches else {
+            throw fields.error(
+                m > 4
+                    ? "Vandermonde: m=\(m) should be less than 5 to guarantee an MDS codec: revert to m=4"
+                    : "Vandermonde: k=\(k) should be less than 22 to guarantee an MDS codec with m=4: revert to k=21"
+            )
+        }
+        fields["technique"] = "cauchy"
     }
 
     /// Shingled erasure code: `c` is the number of failures that it tolerates. Its errors give no details.

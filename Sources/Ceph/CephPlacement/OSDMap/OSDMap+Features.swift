@@ -57,7 +57,7 @@ extension OSDMap {
     public static let significantFeatures: CephFeatures = [
         .pgID64, .pgPool3, .osdEnc, .osdMapEnc, .osdPoolResend, .newOSDOpEncoding, .msgAddr2, .crushTunables5,
         .crushChooseArgs, .serverLuminous, .serverMimic, .serverNautilus, .serverOctopus, .serverReef,
-        .serverTentacle,
+        .serverTentacle, .serverUmbrella,
     ]
 
     /// The features with which monitors encode this map. They follow from the required OSD release, so that every
@@ -66,6 +66,7 @@ extension OSDMap {
         // A feature's mask includes shared incarnation bits, so use only the bit that identifies the release.
         func bit(_ number: UInt64) -> CephFeatures { CephFeatures(rawValue: 1 << number) }
         var features = Self.significantFeatures
+        if requireOSDRelease < .umbrella { features.subtract(bit(52)) }
         if requireOSDRelease < .tentacle { features.subtract(bit(50)) }
         if requireOSDRelease < .reef { features.subtract(bit(31)) }
         if requireOSDRelease < .octopus { features.subtract(bit(16)) }

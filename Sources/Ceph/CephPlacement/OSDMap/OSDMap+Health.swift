@@ -184,7 +184,7 @@ extension OSDMap {
             (.serverMimic, .mimic), (.serverNautilus, .nautilus), (.serverOctopus, .octopus),
             (.serverPacific, .pacific), (.serverQuincy, .quincy), (.serverReef, .reef),
             (.serverSquid, .squid),
-            (.serverTentacle, .tentacle),
+            (.serverTentacle, .tentacle), (.serverUmbrella, .umbrella),
         ]
         let reached = releases.prefix { features.contains($0.bit) && $0.release <= limit }
         guard let newest = reached.last?.release else { return nil }

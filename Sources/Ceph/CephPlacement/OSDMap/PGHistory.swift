@@ -21,7 +21,14 @@ public struct PGHistory: Hashable, Sendable {
     public var lastCleanScrubStamp = UTime.zero
     /// How long the previous interval may still serve reads, measured from the start of this interval.
     public var priorReadableUntil = Span()
+    /// The times by which OSDs measure how long a PG lacks redundancy, in the order of ``durabilityNames``. Added in umbrella.
+    public var durabilityTimes = Self.durabilityNames.map { _ in UTime.zero }
     public var unknownTail = UnknownTail.none
+
+    private static let durabilityNames = [
+        "last_degraded", "last_clean", "vuln_window_reported", "last_rebuild_active_start",
+        "rebuild_span_reported", "rebuild_active_accum",
+    ]
 
     /// `ceph::signedspan`: seconds and nanoseconds, both i32.
     public struct Span: Hashable, Sendable {
@@ -39,7 +46,7 @@ extension PGHistory: CephRecord, TailKeeping {
     public static let cephTypeName = "pg_history_t"
 
     public init(from decoder: inout CephDecoder) throws {
-        self = try decoder.versioned(upTo: 10, compatSince: 4, lengthSince: 4) { version, body in
+        self = try decoder.versioned(upTo: 11, compatSince: 4, lengthSince: 4) { version, body in
             var history = PGHistory()
             try history.decodeBody(version, &body)
             return history
@@ -74,10 +81,16 @@ extension PGHistory: CephRecord, TailKeeping {
             priorReadableUntil.seconds = try body.decode("prior_readable_until_ub")
             priorReadableUntil.nanoseconds = try body.decode("prior_readable_until_ub")
         }
+        if version >= 11 {
+            durabilityTimes = try Self.durabilityNames.map { _ in try body.decode("durability") }
+        }
     }
 
     public func encode(into encoder: inout CephEncoder) {
-        encoder.versioned(10, compatible: 4, tail: unknownTail) { body in
+        let hasNewerFields =
+            durabilityTimes.contains { !$0.isZero } || unknownTail.isNewer(than: [.umbrella: 11])
+        let version: UInt8 = encoder.level >= .umbrella || hasNewerFields ? 11 : 10
+        encoder.versioned(version, compatible: 4, tail: unknownTail) { body in
             body.integer(epochCreated)
             body.integer(lastEpochStarted)
             body.integer(lastEpochClean)
@@ -96,6 +109,7 @@ extension PGHistory: CephRecord, TailKeeping {
             body.integer(epochPoolCreated)
             body.integer(priorReadableUntil.seconds)
             body.integer(priorReadableUntil.nanoseconds)
+            if version >= 11 { for time in durabilityTimes { body.encode(time) } }
         }
     }
 
@@ -117,5 +131,8 @@ extension PGHistory: CephRecord, TailKeeping {
         formatter.stream("last_deep_scrub_stamp", lastDeepScrubStamp)
         formatter.stream("last_clean_scrub_stamp", lastCleanScrubStamp)
         formatter.float("prior_readable_until_ub", priorReadableUntil.inSeconds)
+        formatter.since(.umbrella) { formatter in
+            for (name, time) in zip(Self.durabilityNames, durabilityTimes) { formatter.stream(name, time) }
+        }
     }
 }

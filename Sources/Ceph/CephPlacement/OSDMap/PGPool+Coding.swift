@@ -8,7 +8,7 @@ extension PGPool: CephRecord, TailKeeping {
     public static let cephTypeName = "pg_pool_t"
 
     public init(from decoder: inout CephDecoder) throws {
-        self = try decoder.versioned(upTo: 32, compatSince: 5, lengthSince: 5) { version, body in
+        self = try decoder.versioned(upTo: 33, compatSince: 5, lengthSince: 5) { version, body in
             try PGPool(version: version, from: &body)
         }
     }
@@ -141,6 +141,10 @@ extension PGPool: CephRecord, TailKeeping {
             version >= 31 ? try body.decode("peering_crush_data", as: Bool.self) : version == 30
         if hasPeeringCrush { try decodePeeringCrush(&body) }
         if version >= 32 { nonprimaryShards = try body.decode("nonprimary_shards") }
+        guard version >= 33 else { return }
+        shardMapping = try body.decode("shard_mapping")
+        dataShardCount = try body.decode("ec_data_shard_count")
+        codingShardCount = try body.decode("ec_coding_shard_count")
     }
 
     private mutating func decodePeeringCrush(_ body: inout CephDecoder) throws {
@@ -162,14 +166,20 @@ extension PGPool: CephRecord, TailKeeping {
             body.encode(snaps)
             body.encode(removedSnaps)
             body.integer(auid)
-            // Hammer's version 14 keeps all flags; versions 15 to 26 hide the flags that mimic added.
-            let hidden: Flags =
-                version == 14 || version >= 27 ? [] : [.selfManagedSnaps, .poolSnaps, .creating]
-            body.integer(flags.subtracting(hidden).rawValue)
+            body.integer(flags.subtracting(Self.flagsHidden(in: version)).rawValue)
             body.integer(UInt32(0))  // crash_replay_interval
             encodeTiering(into: &body)
             if version >= 15 { encodeSinceHammer(version, into: &body) }
             if version >= 24 { encodeSinceLuminous(version, into: &body) }
+        }
+    }
+
+    /// The flags that an encoding leaves out, because its readers do not know them. Hammer's version 14 keeps all.
+    private static func flagsHidden(in version: UInt8) -> Flags {
+        switch version {
+        case 15..<27: [.selfManagedSnaps, .poolSnaps, .creating, .splitReads]
+        case 27..<33: .splitReads
+        default: []
         }
     }
 
@@ -179,7 +189,7 @@ extension PGPool: CephRecord, TailKeeping {
         if !features.contains(.serverLuminous) { return 24 }
         if !features.contains(.serverMimic) { return 26 }
         if !features.contains(.serverNautilus) { return 27 }
-        if features.contains(.serverTentacle) { return 32 }
+        if features.contains(.serverTentacle) { return features.contains(.serverUmbrella) ? 33 : 32 }
         return isStretchPool ? 30 : 29
     }
 
@@ -277,5 +287,9 @@ extension PGPool: CephRecord, TailKeeping {
             body.integer(peeringCrushMandatoryMember)
         }
         if version >= 32 { body.encode(nonprimaryShards) }
+        guard version >= 33 else { return }
+        body.encode(shardMapping)
+        body.encode(dataShardCount)
+        body.encode(codingShardCount)
     }
 }

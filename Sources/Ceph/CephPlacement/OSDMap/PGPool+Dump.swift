@@ -71,6 +71,10 @@ extension PGPool {
         formatter.int("cache_min_flush_age", cacheMinFlushAge)
         formatter.int("cache_min_evict_age", cacheMinEvictAge)
         formatter.string("erasure_code_profile", erasureCodeProfile)
+        formatter.since(.umbrella) {
+            $0.int("ec_data_shard_count", dataShardCount ?? 0)
+            $0.int("ec_coding_shard_count", codingShardCount ?? 0)
+        }
     }
 
     private func dumpHitSet(to formatter: inout CephFormatter) {
@@ -105,6 +109,8 @@ extension PGPool {
             if shown { text += " \(name) \(value)" }
         }
         add("profile", erasureCodeProfile, if: isErasure)
+        add("ec_data_shard_count", dataShardCount ?? 0, if: isErasure && release >= .umbrella)
+        add("ec_coding_shard_count", codingShardCount ?? 0, if: isErasure && release >= .umbrella)
         add("size", size)
         add("min_size", minSize)
         add("crush_rule", crushRule)

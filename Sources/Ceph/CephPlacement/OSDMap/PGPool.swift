@@ -90,6 +90,12 @@ public struct PGPool: Hashable, Sendable {
     /// The shards that partial writes may skip, and whose OSDs therefore cannot be primary. Added in tentacle, for
     /// pools with ``Flags/ecOptimizations``.
     public var nonprimaryShards = ShardSet()
+    /// The shard of each chunk; empty if they are in the same order. This and the counts were added in umbrella, for clients that
+    /// read from the shards themselves.
+    public var shardMapping: [Int8] = []
+    /// The `k` and `m` of an erasure code.
+    public var dataShardCount: UInt8?
+    public var codingShardCount: UInt8?
 
     public var unknownTail = UnknownTail.none
 
@@ -168,6 +174,8 @@ extension PGPool {
         public static let bulk = Flags(rawValue: 1 << 17)
         public static let crimson = Flags(rawValue: 1 << 18)
         public static let ecOptimizations = Flags(rawValue: 1 << 19)
+        public static let splitReads = Flags(rawValue: 1 << 20)
+        public static let supportsOmap = Flags(rawValue: 1 << 21)
 
         private static let unknownName = "???"
         /// The flag names by bit, with the release that named it.
@@ -178,6 +186,7 @@ extension PGPool {
                 "backfillfull", "selfmanaged_snaps", "pool_snaps", "creating",
             ].map { ($0, .unknown) } + [
                 ("eio", .quincy), ("bulk", .unknown), ("crimson", .reef), ("ec_optimizations", .tentacle),
+                ("split_reads", .umbrella), ("supports_omap", .umbrella),
             ]
 
         /// The flag names as the given release prints them.

@@ -5,7 +5,7 @@ extension PGStat: CephRecord, TailKeeping {
     public static let cephTypeName = "pg_stat_t"
 
     public init(from decoder: inout CephDecoder) throws {
-        self = try decoder.versioned(upTo: 30, compatSince: 8, lengthSince: 8, PGStat.init(version:_:))
+        self = try decoder.versioned(upTo: 31, compatSince: 8, lengthSince: 8, PGStat.init(version:_:))
     }
 
     private init(version: UInt8, _ decoder: inout CephDecoder) throws {
@@ -120,10 +120,13 @@ extension PGStat: CephRecord, TailKeeping {
         if version >= 27 {
             scrub = try decoder.field("scrub") { try ScrubReport(version: version, &$0) }
         }
+        if version >= 22 { lastDegraded = version >= 31 ? try decoder.decode("last_degraded") : lastClean }
     }
 
+    private static let versions: RecordVersions = [.pacific: 26, .quincy: 29, .tentacle: 30, .umbrella: 31]
+
     public func encode(into encoder: inout CephEncoder) {
-        let version: UInt8 = encoder.level >= .tentacle ? 30 : encoder.level >= .quincy ? 29 : 26
+        let version = Self.versions[encoder.level]
         encoder.versioned(version, compatible: 22, tail: unknownTail) { body in
             encodeReport(into: &body)
             encodeTimesAndFlags(into: &body)
@@ -134,6 +137,7 @@ extension PGStat: CephRecord, TailKeeping {
             body.encode(availNoMissing)
             body.encode(objectLocationCounts)
             if version >= 27 { scrub.encode(version, into: &body) }
+            if version >= 31 { body.encode(lastDegraded) }
         }
     }
 

@@ -42,6 +42,7 @@ extension PGStat: CephDumpable {
         formatter.stream("last_active", lastActive)
         formatter.stream("last_peered", lastPeered)
         formatter.stream("last_clean", lastClean)
+        formatter.since(.umbrella) { $0.stream("last_degraded", lastDegraded) }
         formatter.stream("last_became_active", lastBecameActive)
         formatter.stream("last_became_peered", lastBecamePeered)
         formatter.stream("last_unstale", lastUnstale)

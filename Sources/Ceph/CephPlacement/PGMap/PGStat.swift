@@ -13,6 +13,7 @@ public struct PGStat: Equatable, Sendable {
     public var lastActive = UTime.zero
     public var lastPeered = UTime.zero
     public var lastClean = UTime.zero
+    public var lastDegraded = UTime.zero
     public var lastUnstale = UTime.zero
     public var lastUndegraded = UTime.zero
     public var lastFullsized = UTime.zero

@@ -127,7 +127,9 @@ package struct PoolVariable: Sendable {
 
 extension PoolVariable {
     /// All variables, in the order in which `osd pool get POOL all` shows them.
-    package static let all: [PoolVariable] = placement + hitSets + caching + options
+    package static let all: [PoolVariable] = changeable + abilities
+
+    private static let changeable = placement + hitSets + caching + options
 
     private static let placement: [PoolVariable] = [
         PoolVariable("size") { pool, _ in .number(Int64(pool.size)) },
@@ -201,9 +203,21 @@ extension PoolVariable {
             .flag("allow_ec_optimizations", .erasure, as: .ecOptimizations).shown(since: .tentacle),
         ]
 
-    /// Each variable once, including those that `osd pool get` does not show.
+    /// What a pool has from its type and its erasure code. `osd pool set` cannot change these.
+    private static let abilities: [PoolVariable] = [
+        PoolVariable("ec_data_shard_count", .erasure) { pool, _ in .unsigned(UInt64(pool.dataShardCount ?? 0))
+        },
+        PoolVariable("ec_coding_shard_count", .erasure) { pool, _ in
+            .unsigned(UInt64(pool.codingShardCount ?? 0))
+        },
+        PoolVariable("supports_omap") { pool, _ in
+            .flag(pool.isReplicated || pool.flags.contains(.supportsOmap))
+        },
+    ].map { $0.shown(since: .umbrella) }
+
+    /// Each variable that can be set, once, including those that `osd pool get` does not show.
     package static let settings =
-        all.filter { $0.until == nil } + [.option("pct_update_delay").shown(since: .tentacle)]
+        changeable.filter { $0.until == nil } + [.option("pct_update_delay").shown(since: .tentacle)]
 
     package static func named(_ name: String) -> PoolVariable? {
         all.first { $0.name == name } ?? settings.first { $0.name == name }

@@ -54,7 +54,8 @@ struct MonitorPerfCounters: MonitorComponent {
     }
 
     private var diskCounters: [PerfCounter] {
-        guard monitor.has(.diskCounters) else { return [] }
+        // The branch of 21.2 has not received them.
+        guard monitor.has(.diskCounters), monitor.release < .umbrella else { return [] }
         func gauge(
             _ name: String, _ description: String, _ value: UInt64, _ nick: String,
             unit: PerfCounter.Unit = .bytes

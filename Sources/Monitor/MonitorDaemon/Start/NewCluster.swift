@@ -26,9 +26,9 @@ struct NewCluster {
     var release: CephRelease { monmap.minMonRelease }
     var kindOfKeys: CryptoKey.Kind { monmap.ciphers.preferred }
 
-    /// Whether the cluster has the newest release, and refuses the weak cipher.
+    /// Whether the cluster has the default release, and refuses the weak cipher.
     var isDefault: Bool {
-        release == .newest && (facts.keys.keys.isEmpty || monmap.ciphers.allowed == [.aes256k])
+        release == .ofNewClusters && (facts.keys.keys.isEmpty || monmap.ciphers.allowed == [.aes256k])
     }
 
     /// The line with which `--mkfs` explains the choice.

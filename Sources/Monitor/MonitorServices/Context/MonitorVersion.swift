@@ -36,7 +36,9 @@ package struct ProgramVersion: Hashable, Sendable {
     }
 
     /// The newest version of each branch that this program was compared with, in the way that docs/releases.md describes.
-    package static let newestCompared = [[16, 2, 15], [17, 2, 9], [18, 2, 8], [19, 2, 9], [20, 2, 6]]
+    package static let newestCompared = [
+        [16, 2, 15], [17, 2, 9], [18, 2, 8], [19, 2, 9], [20, 2, 6], [21, 2, 2],
+    ]
 
     /// Whether this version is newer than the one compared on its branch. A vendor's suffix does not count.
     package var isUncompared: Bool {
@@ -57,7 +59,8 @@ package struct ProgramVersion: Hashable, Sendable {
             case .quincy: ("17.2.7", "b12291d110049b2f35e32e0de30d70e9a4c060d2")
             case .reef: ("18.2.7", "6b0e988052ec84cf2d4a54ff9bbbc5e720b621ad")
             case .squid: ("19.2.3", "c92aebb279828e9c3c1f5d24613efca272649e62")
-            default: ("20.2.4", "7f793731f1b39eb4f465e960113d2363c311b964")
+            case .tentacle: ("20.2.4", "7f793731f1b39eb4f465e960113d2363c311b964")
+            default: ("21.2.2", "8d786039e2c281d4fabce0ca5097a5873a169fc7")
             }
         return ProgramVersion(number: number, commit: commit, release: release)
     }

@@ -1,6 +1,7 @@
 import CephCommon
 import CephEncoding
 import CephMessages
+import CephPlacement
 
 /// Each monitor's checks of itself (`check_member_health`), and the leader's checks of the quorum
 /// (`check_leader_health`).
@@ -53,6 +54,10 @@ extension HealthService {
         checkMessenger(&next)
         dependencies.checkStaleStore(&next)
         checkLocations(&next)
+        if context.release >= .umbrella {
+            dependencies.osdMap().addProfileChecks(to: &next)
+            checkColocation(&next)
+        }
         let gone = quorumChecks.checks.keys.filter { !context.quorum.members.contains(Int($0)) }
         for rank in gone { quorumChecks.checks.removeValue(forKey: rank) }
         guard next != leaderChecks else { return !gone.isEmpty }
@@ -100,6 +105,22 @@ extension HealthService {
         next.add(
             "MON_MSGR2_NOT_ENABLED", .warning, "\(detail.count) monitors have not enabled msgr2",
             count: Int64(detail.count), detail: detail)
+    }
+
+    private func checkColocation(_ next: inout HealthCheckMap) {
+        guard context.options.bool(.mon_warn_on_colocated_monitors) else { return }
+        var namesByHost: CephMap<String, [String]> = [:]
+        for (name, info) in context.monmap.monitors {
+            guard let address = info.publicAddresses.addresses.first else { continue }
+            namesByHost[address.socket.hostDescription, default: []].append(name)
+        }
+        let shared = namesByHost.filter { $0.value.count > 1 }
+        guard !shared.isEmpty else { return }
+        let summary = shared.map {
+            "\($1.count) monitors (\($1.joined(separator: ","))) share the same ip = \($0)\n"
+        }
+        let detail = shared.values.joined().map { "mon.\($0) is on the same node as another monitor\n" }
+        next.add("MON_COLOCATED", .warning, summary.joined(), count: 1, detail: [detail.joined()])
     }
 
     /// Warns of daemons with different versions once that has lasted for `mon_warn_older_version_delay`.

@@ -35,7 +35,7 @@ extension HealthService {
 
     /// The largest bucket that a monitor is in: its region rather than its rack; nil if it has no location.
     private func location(of member: MonInfo) -> String? {
-        let crush = dependencies.crush()
+        let crush = dependencies.osdMap().crush
         return member.crushLocation.max {
             (crush.type(named: $0.key) ?? -1) < (crush.type(named: $1.key) ?? -1)
         }?
@@ -47,7 +47,7 @@ extension HealthService {
     func checkLocations(_ next: inout HealthCheckMap) {
         let monmap = context.monmap
         guard context.has(.monitorLocationCheck), monmap.stretchModeEnabled else { return }
-        let crush = dependencies.crush()
+        let crush = dependencies.osdMap().crush
         let detail = monmap.monitors.filter { $0.key != monmap.tiebreakerMonitor }
             .flatMap(\.value.crushLocation.values).filter { crush.item(named: $0) == nil }
             .map { "CRUSH location \($0) does not exist" }

@@ -50,7 +50,7 @@ package final class HealthService: ServiceState, PaxosService {
         let sources: () -> [(name: String, checks: () -> HealthCheckMap)]
         /// The leader's check for OSDs that have newer maps than its store.
         let checkStaleStore: (inout HealthCheckMap) -> Void
-        let crush: () -> CrushMap
+        let osdMap: () -> OSDMap
         let daemonsByVersion: () -> CephMap<String, [String]>
     }
 

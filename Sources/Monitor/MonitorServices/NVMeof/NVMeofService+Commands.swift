@@ -9,17 +9,29 @@ extension NVMeofService {
         [
             .read("nvme-gw show") { service, call in
                 let key = try key(call)
-                let gateways = service.map.groups[key]?.gateways.values ?? []
-                // Gateways rebalance namespaces into one ANA group at a time, in rotation.
-                let turn = Int(service.environment.now.seconds / 60) % max(1, gateways.count)
-                let next = gateways.isEmpty ? nil : gateways[turn].groupID &+ 1
-                return call.object { service.map.dump(key, rebalanced: next, to: &$0) }
+                return call.object { service.show(key, to: &$0) }
+            },
+            .read("nvme-gw show-all") { service, call in
+                call.formatted(.jsonPretty) { formatter in
+                    formatter.array("gateways") { list in
+                        for key in service.map.groups.keys {
+                            list.object("common") { service.show(key, to: &$0) }
+                        }
+                    }
+                }
             },
             .read("nvme-gw listeners") { service, call in
                 let key = try key(call)
                 return call.object { service.map.dumpListeners(of: key, to: &$0) }
             },
         ] + changes
+
+    private func show(_ key: NVMeofMap.GroupKey, to formatter: inout CephFormatter) {
+        let gateways = map.groups[key]?.gateways.values ?? []
+        // Gateways rebalance namespaces into one ANA group at a time, in rotation.
+        let turn = Int(environment.now.seconds / 60) % max(1, gateways.count)
+        map.dump(key, rebalanced: gateways.isEmpty ? nil : gateways[turn].groupID &+ 1, to: &formatter)
+    }
 
     private static let changes: [Command<NVMeofService>] = [
         change("nvme-gw create") { service, call, key in

@@ -31,6 +31,11 @@ struct DifferentialTests {
         try await compare(at: .tentacle, root: CephRoot.tentacle)
     }
 
+    @Test(.enabled(if: CephRoot.umbrella != nil, "CEPH_UMBRELLA_ROOT is not set"))
+    func `Random requests have the same effects as with ceph-mon 21.2`() async throws {
+        try await compare(at: .umbrella, root: CephRoot.umbrella)
+    }
+
     @Test func `Subscribers and daemons receive the same messages as from ceph-mon 16.2`() async throws {
         try await compareDeliveries(at: .pacific, root: nil)
     }
@@ -48,6 +53,11 @@ struct DifferentialTests {
     @Test(.enabled(if: CephRoot.tentacle != nil, "CEPH_TENTACLE_ROOT is not set"))
     func `Subscribers and daemons receive the same messages as from ceph-mon 20.2`() async throws {
         try await compareDeliveries(at: .tentacle, root: CephRoot.tentacle)
+    }
+
+    @Test(.enabled(if: CephRoot.umbrella != nil, "CEPH_UMBRELLA_ROOT is not set"))
+    func `Subscribers and daemons receive the same messages as from ceph-mon 21.2`() async throws {
+        try await compareDeliveries(at: .umbrella, root: CephRoot.umbrella)
     }
 
     private func compareDeliveries(at release: CephRelease, root: CephRoot?) async throws {

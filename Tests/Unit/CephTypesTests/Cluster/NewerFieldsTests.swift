@@ -6,7 +6,7 @@ import Testing
 
 /// Covers each stored record whose encoding depends on the cluster's release.
 @Suite struct NewerFieldsTests {
-    private static let releases: [CephRelease] = [.pacific, .quincy, .reef, .squid, .tentacle]
+    private static let releases: [CephRelease] = [.pacific, .quincy, .reef, .squid, .tentacle, .umbrella]
 
     private func expectKept<Record: CephCodable>(
         _ base: Record, at release: CephRelease, _ change: (inout Record) -> Void
@@ -32,6 +32,7 @@ import Testing
         try expectKept(MDSMap(), at: release) { $0.quiesceLeader = 4 }
         try expectKept(MDSMap(), at: release) { $0.quiesceMembers = [4] }
         try expectKept(EntityAuth(), at: release) { $0.pendingKey = CryptoKey(aes: (1, 2), created: time) }
+        try expectKept(PGHistory(), at: release) { $0.durabilityTimes[5] = time }
         try expectKept(NVMeofMap(), at: release) { $0.tellsDifferences = 1 }
         try expectKept(LogSummary(), at: release) {
             $0.apply(LogVersion([LogEntry(channel: "cluster")], pruneChannelsTo: [:]), keeping: 5)
@@ -57,7 +58,7 @@ import Testing
         }
         let records: [any CephCodable] = [
             MonInfo(), MonMap(), MgrMap(), FSMap(), MDSMap(), MDSInfo(), NVMeofMap(), LogSummary(),
-            PGMapDigest(),
+            PGMapDigest(), PGHistory(),
         ]
         for record in records { try expectTailKept(record) }
     }

@@ -46,9 +46,9 @@ struct OSDMapFormTests {
         let store = try #require(MapStore.fixtures.last)
         var map = try store.last()
         let number = try #require(map.pools.last?.key)
-        let pool = try #require(map.pools[number]).encoded(level: .tentacle).extended(at: 0)
+        let pool = try #require(map.pools[number]).encoded(level: .newest).extended(at: 0)
         map.pools[number] = try PGPool.decode(from: pool)
-        #expect(map.pools[number]?.encoded(level: .tentacle) == pool)
+        #expect(map.pools[number]?.encoded(level: .newest) == pool)
         #expect(map.pools[number]?.encoded(level: .reef).getInteger(at: 0, as: UInt8.self) == 29)
         // The outer envelope's version, compat and length precede the client section.
         let bytes = map.encodedWithCRC(features: map.encodingFeatures).bytes.extended(at: 6)

@@ -102,7 +102,35 @@ import Testing
         #expect(seen == Set(differing.fields))
     }
 
-    @Test(arguments: [("reef-rich", CephRelease.reef), ("tentacle-rich", .tentacle)])
+    @Test func `a store of 21.2 gives the recorded maps, and every value re-encodes to the same bytes`()
+        throws
+    {
+        let cluster = try RecordedCluster("umbrella-rich")
+        let snapshot = try SnapshotStore(path: try MonitorDirectory(path: cluster.store).database)
+        let last = try #require(try snapshot.version("paxos", "last_committed"))
+        let monitor = try monitor(cluster, at: .init(version: last, seconds: 1_799_430_000))
+        for command in cluster.commands {
+            let reply = try ask(command, asJSON: true, of: monitor)
+            #expect(
+                reply?.split(separator: "\n") == cluster.answer(command, asJSON: true)?.split(separator: "\n")
+            )
+        }
+        var count = 0
+        try snapshot.forEach { prefix, key, bytes in
+            let (prefix, key, value) = (
+                String(cephBytes: prefix), String(cephBytes: key), ByteBuffer(bytes: bytes)
+            )
+            guard let record = try StoredValues.decode(value, prefix: prefix, key: key) else { return true }
+            count += 1
+            #expect(record.encoded(level: .umbrella) == value, "\(prefix)/\(key)")
+            return true
+        }
+        #expect(count > 700)
+    }
+
+    @Test(arguments: [
+        ("reef-rich", CephRelease.reef), ("tentacle-rich", .tentacle), ("umbrella-rich", .umbrella),
+    ])
     func `a monitor on a store of a later release keeps writing that release's encodings`(
         name: String, release: CephRelease
     ) throws {

@@ -22,11 +22,11 @@ import Testing
             "mon feature set", ["feature_name": .string(name), "yes_i_really_mean_it": .bool(true)])
     }
 
-    @Test func `every upgrade from 16.2 to 20.2 can be completed, and enables no feature of a point release`()
+    @Test func `every upgrade from 16.2 to 21.2 can be completed, and enables no feature of a point release`()
         throws
     {
         let monitor = try cluster(.pacific).monitor
-        for release in [CephRelease.quincy, .reef, .squid, .tentacle] {
+        for release in [CephRelease.quincy, .reef, .squid, .tentacle, .umbrella] {
             #expect(try setFeature(release.name, on: monitor).code == 0)
             #expect(
                 monitor.commands["osd require-osd-release"]?.description.signature.contains("|\(release)")
@@ -113,17 +113,17 @@ import Testing
         #expect(command.description.signature.contains("name=pool") == hasPool)
     }
 
-    @Test func `a daemon of Ceph 21 is served, and the operator is told to switch back`() throws {
-        let (monitor, environment) = try cluster(.tentacle)
-        try monitor.startManager(named: "x", metadata: ["ceph_version_short": "21.2.0"])
+    @Test func `a daemon of Ceph 22 is served, and the operator is told to switch back`() throws {
+        let (monitor, environment) = try cluster(.umbrella)
+        try monitor.startManager(named: "x", metadata: ["ceph_version_short": "22.2.0"])
         try environment.advance(by: .seconds(17))
         #expect(monitor.services.managers.map.activeName == "x")
         #expect(
             String(buffer: try monitor.ask("health").output).contains(
                 "mon a must be switched back to ceph-mon"))
         #expect(
-            try monitor.ask("osd require-osd-release", ["release": "umbrella"]).status.contains(
+            try monitor.ask("osd require-osd-release", ["release": "vampire"]).status.contains(
                 "back to ceph-mon"))
-        #expect(try setFeature("umbrella", on: monitor).status.contains("back to ceph-mon"))
+        #expect(try setFeature("vampire", on: monitor).status.contains("back to ceph-mon"))
     }
 }

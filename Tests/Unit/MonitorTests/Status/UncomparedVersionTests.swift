@@ -31,7 +31,7 @@ import Testing
     @Test(arguments: [
         ("15.2.17", false), ("18.2.1-262.el9cp", false), ("19.2.9-pve3", false), ("19.2.10", true),
         ("20.2.6", false),
-        ("20.3.0-1234-gabcdef", true), ("21.2.0", true), ("Development", false),
+        ("20.3.0-1234-gabcdef", true), ("21.2.2", false), ("22.2.0", true), ("Development", false),
     ])
     func `a version counts as compared up to the newest one of its branch`(number: String, isUncompared: Bool)
     {

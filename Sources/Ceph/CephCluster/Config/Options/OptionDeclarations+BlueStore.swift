@@ -31,6 +31,7 @@ extension OptionDeclarations {
         bdev_enable_discard bool advanced
          Send discard (TRIM) commands to the device for space that BlueStore frees
         +reef !runtime &bdev_async_discard_threads
+        +umbrella &bdev_async_discard_threads &bluestore_discard_on_mkfs
         bdev_async_discard_threads uint advanced +reef !runtime &bdev_enable_discard <0
          Background threads per device that send discards; 0 sends them inline unless bdev_async_discard is \
         set
@@ -38,6 +39,8 @@ extension OptionDeclarations {
         bdev_async_discard_max_pending uint advanced +reef.8 !runtime &bdev_async_discard_threads <0 \
         =1000000
          Extents that may wait for a background discard; further ones are freed without it, and 0 is unlimited
+        bdev_max_discard_length uint advanced +umbrella !runtime &bdev_enable_discard =2147483648
+         Largest range that one discard covers
         bdev_discard_max_bytes size advanced +squid -tentacle +tentacle.5 &bdev_async_discard_max_pending \
         =10737418240
          Data waiting to be discarded on a device at which the OSD raises a health warning
@@ -90,7 +93,7 @@ extension OptionDeclarations {
         bluefs_spillover_cleaner bool advanced +tentacle.5 !runtime &bluefs_spillover_idle_time \
         &bluefs_spillover_cleaner_work_ratio
          Move BlueFS files that have spilled to the slow device back in the background
-        bluefs_spillover_idle_time uint advanced +tentacle.5 !runtime &bluefs_spillover_cleaner =1200
+        bluefs_spillover_idle_time uint advanced +tentacle.5 !runtime &bluefs_spillover_cleaner <0 =1200
          Seconds between two searches for BlueFS files that have spilled to the slow device
         bluefs_spillover_cleaner_work_ratio float advanced +tentacle.5 !runtime <0.01 >1 =0.1
          Share of its time that the thread which moves spilled BlueFS files may work
@@ -167,6 +170,7 @@ extension OptionDeclarations {
         =8192
          Compression chunk size for randomly accessed objects on HDDs, unless \
         bluestore_compression_min_blob_size is set
+        +umbrella =65536
         bluestore_compression_min_blob_size_ssd size advanced !runtime &bluestore_compression_min_blob_size \
         =8192
          Compression chunk size for randomly accessed objects on SSDs, unless \
@@ -186,6 +190,10 @@ extension OptionDeclarations {
         bluestore_recompression_min_gain float advanced +tentacle !runtime \
         &bluestore_compression_max_blob_size =1.2
          Ratio of space freed to space written above which an overwrite also recompresses neighboring data
+        bluestore_frag_runtime bool advanced +umbrella !runtime &bluestore_frag_static
+         Measure how fragmented objects are when they are read
+        bluestore_frag_static bool advanced +umbrella !runtime &bluestore_frag_runtime
+         Measure how fragmented objects are when they are scrubbed
         bluestore_gc_enable_blob_threshold int dev !runtime
         bluestore_gc_enable_total_threshold int dev !runtime
         bluestore_max_blob_size size dev !runtime

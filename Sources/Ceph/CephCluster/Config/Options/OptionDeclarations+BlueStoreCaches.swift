@@ -74,10 +74,17 @@ extension OptionDeclarations {
         bluestore_fsck_quick_fix_on_mount bool dev
         bluestore_fsck_on_umount bool dev
         bluestore_allocation_from_file bool dev +reef =true
+        bluestore_allocation_recovery_threads uint basic +umbrella !startup &bluestore_allocation_from_file
+         Threads that rebuild the allocation map after an unclean stop
+        bluestore_debug_fast_recovery_compare_chance float dev +umbrella !startup \
+        &bluestore_allocation_recovery_threads
+         For tests: how often both ways of rebuilding the allocation map run and are compared
         bluestore_debug_inject_allocation_from_file_failure float dev +reef
         bluestore_fsck_on_umount_deep bool dev
         bluestore_fsck_on_mkfs bool dev =true
         bluestore_fsck_on_mkfs_deep bool dev
+        bluestore_discard_on_mkfs bool advanced +umbrella !create &bdev_enable_discard =true
+         Discard the whole device when an OSD is created
         bluestore_sync_submit_transaction bool dev
         bluestore_fsck_read_bytes_cap size advanced !runtime =67108864
          Largest single read that a deep fsck issues while it verifies an object
@@ -147,6 +154,8 @@ extension OptionDeclarations {
         bluestore_slow_ops_warn_threshold uint advanced +reef &bluestore_slow_ops_warn_lifetime \
         &osd_op_complaint_time =1
          Slow operations within bluestore_slow_ops_warn_lifetime that raise BLUESTORE_SLOW_OP_ALERT
+        bluestore_slow_scrub_ops_warn_threshold uint advanced +umbrella &bluestore_slow_ops_warn_threshold =1
+         How many slow scrub operations cause a health warning
         bluestore_fsck_error_on_no_per_pool_omap bool advanced
          Count omap data that is not keyed by pool as an fsck error instead of a warning
         bluestore_fsck_error_on_no_per_pg_omap bool advanced
@@ -157,6 +166,8 @@ extension OptionDeclarations {
          Raise BLUESTORE_NO_PER_PG_OMAP for OSDs whose omap data is not keyed by PG
         bluestore_log_op_age float advanced =5
          Seconds after which a BlueStore operation is logged as slow
+        bluestore_log_scrub_op_age float advanced +umbrella =5
+         Seconds after which a scrub operation counts as slow and is logged
         bluestore_log_omap_iterator_age float advanced =5
          Seconds after which a step of an omap iteration is logged as slow
         bluestore_log_collection_list_age float advanced =60
@@ -191,5 +202,7 @@ extension OptionDeclarations {
          Seconds between log lines on how idle BlueStore's RocksDB commit thread is; 0 turns them off
         bluestore_fail_eio bool dev +reef !runtime
         bluestore_zero_block_detection bool dev +quincy !runtime
+        bluestore_bluefs_warn_ratio float basic +umbrella !runtime =0.06
+         Warn when BlueFS is larger than this share of the main device; 1 never warns
         """
 }

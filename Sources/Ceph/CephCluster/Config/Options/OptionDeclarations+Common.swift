@@ -63,6 +63,8 @@ extension OptionDeclarations {
          Working directory that a daemon changes to at startup
         fatal_signal_handlers bool advanced !startup @mon @mgr @osd @mds #service =true
          Catch signals such as SIGSEGV and SIGABRT to log a backtrace before the process dies
+        breakpad bool advanced +umbrella !startup
+         Write a minidump with Breakpad after a crash
         crash_dir str advanced !startup =/var/lib/ceph/crash
          Directory in which a crashing daemon leaves a report for ceph-crash to upload
         restapi_log_level str advanced
@@ -180,7 +182,9 @@ extension OptionDeclarations {
          Number of synchronous hardware contexts that the UADK compressor requests
         plugin_crypto_accelerator str advanced =crypto_isal
          Plugin that performs AES for RGW's server-side encryption, such as crypto_isal or crypto_qat
-        openssl_engine_opts str advanced !startup
+        openssl_conf str advanced +umbrella !startup
+         OpenSSL configuration file to load, for example to choose a provider
+        openssl_engine_opts str advanced -umbrella !startup
          OpenSSL engines to load, with their settings as KEY=VALUE pairs, for hardware crypto
         mempool_debug bool dev !no_mon_update
         thp bool dev !startup

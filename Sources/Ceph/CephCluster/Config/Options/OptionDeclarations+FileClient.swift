@@ -65,7 +65,11 @@ extension OptionDeclarations {
         client_force_lazyio bool advanced @mds_client
          Open all files with LazyIO, which keeps caching under concurrent writers at the cost of coherence
         +squid -tentacle !startup
-        client_inject_write_delay_secs secs dev +tentacle.5 @mds_client
+        client_inject_write_delay_secs secs dev +tentacle.5 @mds_client <0
+        client_fscrypt_as bool advanced +umbrella !runtime @mds_client =true
+         Apply fscrypt's rules of access to encrypted files
+        client_fscrypt_dummy_encryption bool dev +umbrella !runtime @mds_client
+         For tests: encrypt new files with a fixed fscrypt key
         client_max_retries_on_remount_failure uint advanced @mds_client =5
          Consecutive failures of the remount that drops kernel dentries before ceph-fuse treats it as fatal
         fuse_use_invalidate_cb bool advanced @mds_client =true
@@ -116,6 +120,8 @@ extension OptionDeclarations {
          Threads that run asynchronous completions in a CephFS client
         client_quota bool advanced !runtime @mds_client =true
          Enforce CephFS directory quotas in this client
+        client_respect_subvolume_snapshot_visibility bool advanced +umbrella !runtime @mds_client
+         Hide the snapshots of a subvolume that is set to hide them
         client_file_blockdiff_max_concurrent_object_scans uint advanced +squid @mds_client <1 =16
          Objects examined in parallel to find the blocks of a file that differ between two snapshots
         client_shutdown_timeout secs advanced !runtime @mds_client #client <0 =30
@@ -124,6 +130,14 @@ extension OptionDeclarations {
          Send all client metrics even to an MDS that does not advertise support for them
         cephfs_mirror_max_concurrent_directory_syncs uint advanced @cephfs-mirror <1 =3
          Directories that cephfs-mirror copies to a peer at the same time, one thread each
+        cephfs_mirror_max_datasync_threads uint advanced +umbrella @cephfs-mirror <1 =6
+         How many threads copy the data of snapshots at the same time
+        cephfs_mirror_distribute_datasync_threads bool advanced +umbrella @cephfs-mirror =true
+         Give each snapshot that is being mirrored an equal share of the copying threads
+        cephfs_mirror_datasync_files_per_batch uint advanced +umbrella @cephfs-mirror <1 =64
+         How many files a copying thread handles before it turns to another snapshot
+        cephfs_mirror_blockdiff_min_file_size size advanced +umbrella @cephfs-mirror =16777216
+         Smaller files are copied whole, and larger ones only in their changed blocks
         cephfs_mirror_action_update_interval secs advanced @cephfs-mirror <1 =2
          How often cephfs-mirror applies pending changes, such as enabling mirroring for a file system
         cephfs_mirror_restart_mirror_on_blocklist_interval secs advanced @cephfs-mirror <0 =30
@@ -132,6 +146,8 @@ extension OptionDeclarations {
          Snapshots of one directory that cephfs-mirror copies before it gives other directories a turn
         cephfs_mirror_directory_scan_interval uint advanced @cephfs-mirror <1 =10
          Seconds between cephfs-mirror's checks of mirrored directories for new snapshots
+        cephfs_mirror_tick_interval secs advanced +umbrella @cephfs-mirror <1 =5
+         Time between the periodic checks that the mirror daemon makes for each peer
         cephfs_mirror_max_consecutive_failures_per_directory uint advanced @cephfs-mirror <0 =10
          Sync errors in a row after which cephfs-mirror marks a directory as failed and retries it less often
         cephfs_mirror_retry_failed_directories_interval uint advanced @cephfs-mirror <1 =60
@@ -142,6 +158,14 @@ extension OptionDeclarations {
          How long cephfs-mirror waits to mount the local or the remote file system
         cephfs_mirror_perf_stats_prio int advanced +reef @cephfs-mirror <0 >11 =5
          Priority of cephfs-mirror's perf counters; the manager collects those at or above mgr_stats_threshold
+        crimson_cpu_set str advanced +umbrella !startup @osd
+         CPUs to which a crimson OSD pins its reactors, as a cpuset(7) list
+        crimson_cpu_num uint advanced +umbrella !startup @osd <0 >32
+         Number of reactors of a crimson OSD that is not pinned to CPUs
+        crimson_memory size advanced +umbrella !startup @osd
+         Memory that Seastar manages in one crimson OSD
+        crimson_reactor_backend str advanced +umbrella !startup @osd |io_uring |linux-aio |epoll
+         The I/O mechanism of Seastar's reactors
         exporter_sock_dir str advanced +reef !runtime @ceph-exporter =/var/run/ceph/
          Directory in which ceph-exporter looks for the admin sockets of the host's daemons
         exporter_addr str advanced +reef @ceph-exporter =0.0.0.0

@@ -2,27 +2,27 @@
 extension OptionDeclarations {
     /// Options for KStore, FileStore and its journal, librados and manager modules.
     static let fileStore = """
-        kstore_max_ops uint advanced =512
+        kstore_max_ops uint advanced -umbrella =512
          Operations in flight at which the experimental KStore backend makes new transactions wait
-        kstore_max_bytes size advanced =67108864
+        kstore_max_bytes size advanced -umbrella =67108864
          Data in flight at which the experimental KStore backend makes new transactions wait
-        kstore_backend str advanced =rocksdb
+        kstore_backend str advanced -umbrella =rocksdb
          Key-value database in which KStore keeps objects and their metadata
-        kstore_rocksdb_options str advanced =compression=kNoCompression
+        kstore_rocksdb_options str advanced -umbrella =compression=kNoCompression
          Comma-separated KEY=VALUE tuning for KStore's RocksDB database
-        kstore_fsck_on_mount bool advanced
+        kstore_fsck_on_mount bool advanced -umbrella
          Run KStore's consistency check each time the OSD starts
-        kstore_fsck_on_mount_deep bool advanced =true
+        kstore_fsck_on_mount_deep bool advanced -umbrella =true
          Request a deep check when kstore_fsck_on_mount is on
-        kstore_nid_prealloc uint advanced =1024
+        kstore_nid_prealloc uint advanced -umbrella =1024
          Object ids that KStore reserves with one database update
-        kstore_sync_transaction bool advanced
+        kstore_sync_transaction bool advanced -umbrella
          Commit each KStore transaction in the submitting thread instead of batching commits
-        kstore_sync_submit_transaction bool advanced
+        kstore_sync_submit_transaction bool advanced -umbrella
          Hand KStore transactions to the database in the submitting thread, and batch only the sync
-        kstore_onode_map_size uint advanced =1024
+        kstore_onode_map_size uint advanced -umbrella =1024
          Objects per PG whose metadata KStore keeps cached
-        kstore_default_stripe_size size advanced =65536
+        kstore_default_stripe_size size advanced -umbrella =65536
          Size of the pieces, one per database value, into which KStore splits object data
         filestore_rocksdb_options str dev \
         =max_background_jobs=10,compaction_readahead_size=2097152,compression=kNoCompression
@@ -162,6 +162,8 @@ extension OptionDeclarations {
         mgr_stats_threshold int advanced <0 >11 =5
          Lowest priority of perf counter that daemons report to the manager
         +reef @mgr
+        mgr_module_monitor_interval int advanced +umbrella @mgr <0 =5
+         Seconds between samples of the CPU and memory that manager modules use
         journal_zero_on_create bool dev
         journal_ignore_corruption bool dev
         journal_discard bool dev

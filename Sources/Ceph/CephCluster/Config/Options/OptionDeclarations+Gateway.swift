@@ -15,6 +15,7 @@ extension OptionDeclarations {
         rgw_disable_s3select bool advanced +squid @rgw
          Refuse S3 Select (SelectObjectContent) requests
         +squid -tentacle =true
+        +umbrella =true
         rgw_d4n_host str advanced +squid -tentacle !startup @rgw =127.0.0.1
          Host of the directory service of the D4N cache
         rgw_d4n_port int advanced +squid -tentacle !startup @rgw =6379
@@ -35,6 +36,10 @@ extension OptionDeclarations {
          Load the LTTng tracepoints in RGW's RADOS layer
         rgw_op_tracing bool advanced @rgw
          Load the LTTng tracepoints in RGW's request handlers
+        rgw_dedup_split_obj_head bool advanced +umbrella @rgw =true
+         Let deduplication move the data out of an object's head, so that it can be shared
+        rgw_dedup_min_obj_size_for_dedup size advanced +umbrella @rgw =65536
+         Deduplication skips objects below this size
         rgw_max_chunk_size size advanced @rgw =4194304
          Largest piece of an upload that RGW writes in one RADOS operation; also the most data kept in a \
         head object
@@ -75,6 +80,7 @@ extension OptionDeclarations {
          Data directory of the gateway, where it looks for its keyring by default
         rgw_enable_apis str advanced @rgw =s3, s3website, swift, swift_auth, admin, sts, iam, notifications
          Comma-separated APIs that this gateway serves
+        +umbrella =s3, s3control, s3website, swift, swift_auth, admin, sts, iam, notifications
         rgw_cache_enabled bool advanced @rgw &rgw_cache_lru_size =true
          Cache user, bucket and other metadata in the gateway's memory
         rgw_cache_lru_size int advanced @rgw &rgw_cache_enabled =10000
@@ -107,12 +113,25 @@ extension OptionDeclarations {
          Lifecycle workers per gateway, which sets how many buckets are processed in parallel
         rgw_lc_max_wp_worker int advanced @rgw =3
          Parallelism within each lifecycle worker, which speeds up buckets with many objects
+        +umbrella =128
         rgw_lc_max_objs int advanced @rgw =32
          Shards of the list of buckets that have lifecycle rules; do not change it on a zone in use
         rgw_lc_max_rules uint advanced @rgw =1000
          Most rules that RGW accepts in a bucket's lifecycle configuration
         rgw_lc_debug_interval int dev @rgw =-1
+        rgw_lc_ordered_list_threshold uint dev +umbrella @rgw <0 =500
+         Number of index shards up to which lifecycle processing lists a bucket in order
+        rgw_lc_list_cnt uint dev +umbrella @rgw <100 =1000
+         Page size of the bucket listings of lifecycle processing
+        rgw_lc_counters_cache bool advanced +umbrella @rgw
+         Count lifecycle work for each bucket
+        rgw_lc_counters_cache_size uint advanced +umbrella @rgw =10000
+         How many buckets have lifecycle counters at a time
+        rgw_lc_counters_batch_size uint advanced +umbrella @rgw &rgw_lc_counters_cache <1 =5000
+         How many objects are processed between updates of a bucket's lifecycle counters
         rgw_restore_debug_interval int dev +tentacle @rgw =-1
+        rgw_read_through_timeout_ms int advanced +umbrella @rgw <0 =10000
+         Milliseconds that a GET waits for an object to return from a cloud tier
         rgw_restore_max_objs int advanced +tentacle @rgw =32
          Shards of the queue of pending restores from cloud tiers
         rgw_restore_lock_max_time int dev +tentacle @rgw =90
@@ -120,6 +139,11 @@ extension OptionDeclarations {
          Seconds between the starts of passes over pending restores from cloud tiers
         rgw_mp_lock_max_time int advanced @rgw =600
          Seconds that completing a multipart upload locks it against a concurrent completion or abort
+        +umbrella <120
+        rgw_mp_lock_inject_delay int dev +umbrella @rgw
+         For tests: pause while holding the lock of a multipart upload
+        rgw_mp_lock_inject_renewal_error int dev +umbrella @rgw
+         For tests: fail the renewal of that lock with this error number
         rgw_script_uri str dev @rgw
         rgw_request_uri str dev @rgw
         rgw_ignore_get_invalid_range bool advanced @rgw

@@ -12,9 +12,9 @@ extension OptionDeclarations {
          Buffer Swift listings to send them with a Content-Length, instead of streaming them in chunks
         rgw_keystone_url str basic @rgw
          Base URL of the OpenStack Keystone service that authenticates users
-        rgw_keystone_admin_token str advanced @rgw
+        rgw_keystone_admin_token str advanced -umbrella @rgw
          Static token for RGW's own calls to Keystone; a service user with a password is safer
-        rgw_keystone_admin_token_path str advanced @rgw
+        rgw_keystone_admin_token_path str advanced -umbrella @rgw
          File to read the static Keystone token from, in preference to rgw_keystone_admin_token
         rgw_keystone_admin_user str advanced @rgw
          Service user as which RGW authenticates to Keystone to validate tokens
@@ -58,6 +58,8 @@ extension OptionDeclarations {
         everything
         rgw_keystone_token_cache_size int advanced @rgw =10000
          Validated Keystone tokens that each gateway caches
+        rgw_keystone_token_cache_ttl int advanced +umbrella @rgw =300
+         Seconds for which a secret from Keystone is cached
         rgw_keystone_verify_ssl bool advanced @rgw =true
          Check the TLS certificate of the Keystone server
         rgw_keystone_scope_enabled bool advanced +squid -tentacle +tentacle.5 @rgw
@@ -121,5 +123,6 @@ extension OptionDeclarations {
         rgw_op_thread_suicide_timeout int dev @rgw
         rgw_thread_pool_size int basic @rgw =512
          Threads with which the gateway's frontend serves requests
+        +umbrella &rgw_max_concurrent_requests =128
         """
 }

@@ -37,6 +37,7 @@ extension OptionDeclarations {
          Let NFS (librgw) instances apply bucket lifecycle rules too
         rgw_nfs_run_quota_threads bool advanced @rgw
          Let NFS (librgw) instances refresh quota usage statistics too
+        +umbrella =true
         rgw_nfs_run_restore_threads bool advanced +tentacle @rgw
          Let NFS (librgw) instances process restores from cloud tiers too
         rgw_nfs_run_sync_thread bool advanced @rgw

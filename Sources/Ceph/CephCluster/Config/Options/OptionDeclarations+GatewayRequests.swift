@@ -8,6 +8,11 @@ extension OptionDeclarations {
          AWS signature version of RGW's outgoing S3 requests: 1 to 3 select v2, any other value v4
         rgw_resolve_cname bool advanced @rgw
          Look up the DNS CNAME of an unknown Host header, so that custom domains can point to buckets
+        rgw_rest_conn_connect_to_resolved_ips bool advanced +umbrella @rgw &rgw_rest_conn_ip_fail_timeout_secs
+         Spread requests to another zone over all addresses of its endpoint's name
+        rgw_rest_conn_ip_fail_timeout_secs uint advanced +umbrella @rgw &rgw_rest_conn_connect_to_resolved_ips \
+        =2
+         Seconds for which an endpoint's address is avoided after a failure
         rgw_obj_stripe_size size advanced @rgw =4194304
          Size of the RADOS objects into which RGW splits the data of a large object
         rgw_extended_http_attrs str advanced @rgw

@@ -80,12 +80,29 @@ extension OptionDeclarations {
         rgw_crypt_sse_algorithm str advanced +tentacle.5 @rgw &rgw_crypt_require_ssl |aes-256-cbc \
         |aes-256-gcm =aes-256-cbc
          Cipher with which the gateway encrypts new objects
-        rgw_s3_block_sse_c_by_default bool advanced +squid -tentacle @rgw
+        rgw_s3_block_sse_c_by_default bool advanced +squid -tentacle +umbrella @rgw
          Make new buckets refuse uploads that are encrypted with the client's own key
         rgw_crypt_default_encryption_key str dev @rgw
         rgw_crypt_s3_kms_backend str advanced @rgw |barbican |vault |testing |kmip =barbican
          Key management service from which RGW gets SSE-KMS keys
+        rgw_crypt_s3_kms_cache_enabled bool advanced +umbrella @rgw &rgw_crypt_s3_kms_cache_max_size \
+        &rgw_crypt_s3_kms_cache_positive_ttl &rgw_crypt_s3_kms_cache_transient_error_ttl \
+        &rgw_crypt_s3_kms_cache_negative_ttl =true
+         Cache the keys that the gateway fetches from a key management service
+        rgw_crypt_s3_kms_cache_max_size uint advanced +umbrella @rgw &rgw_crypt_s3_kms_cache_enabled =128
+         How many such keys are cached
+        rgw_crypt_s3_kms_cache_positive_ttl uint advanced +umbrella @rgw &rgw_crypt_s3_kms_cache_enabled <10 \
+        >3600 =60
+         Seconds for which a fetched key is cached
         rgw_crypt_s3_kms_encryption_keys str dev @rgw
+        rgw_crypt_s3_kms_cache_transient_error_ttl uint advanced +umbrella @rgw &rgw_crypt_s3_kms_cache_enabled \
+        <0 >3600 =10
+         Seconds for which a temporary failure to fetch a key is cached
+        rgw_crypt_s3_kms_cache_negative_ttl uint advanced +umbrella @rgw &rgw_crypt_s3_kms_cache_enabled <0 \
+        >3600 =120
+         Seconds for which a lasting failure to fetch a key is cached
+        rgw_crypt_s3_kms_testing_delay uint dev +umbrella @rgw
+         For tests: milliseconds that the testing backend takes to return a key
         rgw_crypt_vault_auth str advanced @rgw &rgw_crypt_s3_kms_backend &rgw_crypt_vault_addr \
         &rgw_crypt_vault_token_file |token |agent =token
          How RGW authenticates to Vault for SSE-KMS: with a token file or through a Vault agent

@@ -22,6 +22,7 @@ extension OptionDeclarations {
         rgw_max_concurrent_requests int basic @rgw #performance &rgw_frontends =1024
          Requests that the Beast frontend serves at once before its scheduler holds back or rejects more; 0 \
         is unlimited
+        +umbrella &rgw_frontends &rgw_thread_pool_size
         rgw_scheduler_type str advanced @rgw =throttler
          Admission control for requests: throttler caps their number, and the experimental dmclock shares \
         capacity by class
@@ -49,7 +50,7 @@ extension OptionDeclarations {
          Relative share of spare capacity that the dmclock scheduler gives to metadata requests
         rgw_dmclock_metadata_lim float advanced @rgw &rgw_dmclock_metadata_res &rgw_dmclock_metadata_wgt
          Rate per second at which the dmclock scheduler caps metadata requests; 0 is unlimited
-        rgw_default_data_log_backing str advanced @rgw |fifo |omap =fifo
+        rgw_default_data_log_backing str advanced -umbrella @rgw |fifo |omap =fifo
          Storage format of a newly created multisite data log; an existing log keeps its format
         rgw_d3n_l1_local_datacache_enabled bool advanced +reef @rgw
          Cache object data that was read from RADOS on the gateway's local disk (D3N)
@@ -69,7 +70,9 @@ extension OptionDeclarations {
          Simultaneous D3N cache I/Os for which POSIX AIO is sized
         rgw_d4n_l1_datacache_persistent_path str advanced +tentacle @rgw =/tmp/rgw_d4n_datacache/
          Directory for this gateway's part of the D4N distributed cache
-        rgw_d4n_l1_datacache_size size advanced +tentacle @rgw =1073741824
+        rgw_d4n_l1_datacache_disk_reserve size advanced +umbrella @rgw =1073741824
+         Space that the D4N cache leaves unused on its disk
+        rgw_d4n_l1_datacache_size size advanced +tentacle -umbrella @rgw =1073741824
          Disk space that the D4N cache may fill on this gateway
         rgw_d4n_l1_evict_cache_on_start bool advanced +tentacle @rgw =true
          Empty the D4N cache directory when the gateway starts
@@ -77,6 +80,7 @@ extension OptionDeclarations {
          Numeric posix_fadvise(2) advice for D4N cache files; 4 (DONTNEED) keeps them out of the page cache
         rgw_d4n_l1_write_open_flags uint advanced +tentacle @rgw =1052672
          Numeric open(2) flags added when D4N writes a cache file; the default is O_SYNC on Linux
+        +umbrella =4096
         rgw_d4n_libaio_aio_threads int advanced +tentacle @rgw &rgw_thread_pool_size =20
          Most threads that POSIX AIO uses for D4N cache files
         rgw_d4n_libaio_aio_num int advanced +tentacle @rgw &rgw_thread_pool_size =64
@@ -87,11 +91,13 @@ extension OptionDeclarations {
          Store uploads in the D4N cache first and write them to the backend later
         rgw_backend_store str advanced +quincy @rgw |rados |dbstore |motr |daos =rados
          Storage driver that holds the gateway's buckets and objects; all but rados are experimental
+        +umbrella |rados |dbstore |motr |daos |posix
         rgw_config_store str advanced +reef @rgw |rados |dbstore |json =rados
          Storage driver that holds the configuration of realms, zonegroups and zones
         rgw_filter str advanced +reef @rgw |none |base |trace =none
          Experimental layer to stack on top of the gateway's storage driver
         +squid |none |base |d4n |posix
+        +umbrella |none |base |d4n
         dbstore_db_dir str advanced +reef @rgw =/var/lib/ceph/radosgw
          Directory for the SQLite files of RGW's dbstore driver
         dbstore_db_name_prefix str advanced +reef @rgw =dbstore
@@ -117,6 +123,8 @@ extension OptionDeclarations {
          Turn on the Motr client library's own trace output
         rgw_posix_base_path str advanced +squid @rgw =/tmp/rgw_posix_driver
          Directory whose subdirectories RGW's POSIX driver serves as buckets
+        rgw_posix_userdb_dir str advanced +umbrella @rgw =/var/lib/ceph/radosgw
+         Where the POSIX backend keeps its database of users
         rgw_posix_database_root str advanced +squid @rgw =/var/lib/ceph/radosgw
          Directory for the LMDB databases in which the POSIX driver caches bucket listings
         rgw_posix_cache_max_buckets int advanced +squid @rgw =100
@@ -157,6 +165,8 @@ extension OptionDeclarations {
         unlimited
         rgw_topic_persistency_sleep_duration uint advanced +squid !startup @rgw
          Minimum seconds between delivery attempts of a persistent notification, unless its topic overrides it
+        rgw_relaxed_topic_names bool advanced +umbrella @rgw
+         Accept topic names that AWS would refuse
         rgw_lua_max_memory_per_state uint advanced +squid @rgw =128000
          Bytes of memory that one running Lua script may allocate; 0 is unlimited
         rgw_topic_require_publish_policy bool basic +squid @rgw
@@ -174,6 +184,16 @@ extension OptionDeclarations {
         sleep
         rgw_kafka_message_timeout uint advanced +reef @rgw =5000
          Milliseconds, including retries, within which a notification must reach Kafka before it fails
+        rgw_kafka_max_batch_size uint advanced +umbrella @rgw
+         Largest batch of notifications for Kafka, in bytes
+        rgw_http_notif_message_timeout uint advanced +umbrella @rgw =10
+         Seconds after which the delivery of an HTTP notification fails
+        rgw_http_notif_connection_timeout uint advanced +umbrella @rgw =5
+         Seconds after which connecting to a notification's HTTP endpoint fails
+        rgw_http_notif_max_inflight uint advanced +umbrella @rgw =8192
+         How many HTTP notifications may be unanswered at a time
+        rgw_d4n_local_rgw_address str advanced +umbrella !startup @rgw =127.0.0.1:8000
+         The address under which D4N knows this gateway
         rgw_d4n_l1_datacache_address str advanced +tentacle !startup @rgw =127.0.0.1:6379
          HOST:PORT that identifies this gateway's local cache in the D4N directory
         rgw_bucket_logging_obj_roll_time uint advanced +tentacle @rgw =300
@@ -185,6 +205,16 @@ extension OptionDeclarations {
          Run the installed Lua scripts on this gateway
         rgw_d4n_backend_address str advanced +tentacle !startup @rgw =127.0.0.1:6379
          HOST:PORT reserved for D4N's backend store; current releases do not read it
+        rgw_bucket_eexist_override bool advanced +umbrella @rgw
+         Answer 409 in every region when an owner creates a bucket again
+        rgw_ratelimit_interval uint advanced +umbrella !startup @rgw <1 =60
+         Seconds to which the rate limits refer
+        rgw_redis_connection_pool_size int basic +umbrella @rgw =512
+         How many connections to Redis D4N keeps
+        rgw_bucket_persistent_notif_num_shards uint advanced +umbrella @rgw =11
+         Into how many queues a new persistent topic is divided
+        rgw_usage_log_key_transition bool advanced +umbrella @rgw &rgw_enable_usage_log =true
+         Read the usage log under both its old and its new keys
         rgw_sigv4_insecure bool advanced +squid !runtime @rgw
          Accept SigV4 requests whose signature omits headers that must be signed, such as Host; this weakens \
         authentication

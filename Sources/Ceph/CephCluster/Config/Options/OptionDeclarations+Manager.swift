@@ -15,22 +15,32 @@ extension OptionDeclarations {
          Let the manager lengthen mgr_stats_period while it cannot keep up with the reports
         mgr_stats_period_autotune_queue_threshold int advanced +squid @mgr &mgr_stats_period =100
          Number of messages queued in the manager above which it lengthens mgr_stats_period
+        mgr_dispatch_throttle_bytes size advanced +umbrella @mgr &ms_dispatch_throttle_bytes =1073741824
+         Most bytes of received messages that a manager queues
         mgr_client_bytes size dev @mgr =134217728
         +squid -tentacle &mgr_client_messages
+        +umbrella &mgr_client_messages &mgr_dispatch_throttle_bytes
         mgr_client_messages uint dev @mgr =512
         +squid -tentacle &mgr_client_bytes
+        +umbrella &mgr_client_bytes
         mgr_osd_bytes size dev @mgr =536870912
         +squid -tentacle &mgr_osd_messages
+        +umbrella &mgr_osd_messages &mgr_dispatch_throttle_bytes
         mgr_osd_messages uint dev @mgr =8192
         +squid -tentacle &mgr_osd_bytes &mgr_stats_period_autotune_queue_threshold
+        +umbrella &mgr_osd_bytes &mgr_stats_period_autotune_queue_threshold
         mgr_mds_bytes size dev @mgr =134217728
         +squid -tentacle &mgr_mds_messages
+        +umbrella &mgr_mds_messages &mgr_dispatch_throttle_bytes
         mgr_mds_messages uint dev @mgr =128
         +squid -tentacle &mgr_mds_bytes &mgr_stats_period_autotune_queue_threshold
+        +umbrella &mgr_mds_bytes &mgr_stats_period_autotune_queue_threshold
         mgr_mon_bytes size dev @mgr =134217728
         +squid -tentacle &mgr_mon_messages
+        +umbrella &mgr_mon_messages &mgr_dispatch_throttle_bytes
         mgr_mon_messages uint dev @mgr =128
         +squid -tentacle &mgr_mon_bytes &mgr_stats_period_autotune_queue_threshold
+        +umbrella &mgr_mon_bytes &mgr_stats_period_autotune_queue_threshold
         mgr_connect_retry_interval float dev @common =1
          Least number of seconds between attempts to connect to the active manager
         mgr_service_beacon_grace float advanced @mgr =60
@@ -38,6 +48,8 @@ extension OptionDeclarations {
         mgr_client_service_daemon_unregister_timeout float dev =1
         mgr_enable_op_tracker bool advanced +squid =true
          Track requests in the manager, for 'dump_ops_in_flight' and 'dump_historic_ops'
+        mgr_map_cache_enabled bool dev +umbrella !runtime @mgr =true
+         Cache the cluster maps that manager modules ask for
         mgr_num_op_tracker_shard uint advanced +squid =32
          Number of independently locked lists in which the manager tracks requests in flight
         mgr_op_complaint_time float advanced +squid =30
@@ -115,7 +127,7 @@ extension OptionDeclarations {
          Time after which libcephsqlite's lock on a database expires unless it is renewed
         cephsqlite_blocklist_dead_locker bool advanced #client =true
          Blocklist the previous holder of an expired database lock, so that it cannot corrupt the database
-        cephsqlite_inject_stat_error_probability float dev +tentacle.5 #client
+        cephsqlite_inject_stat_error_probability float dev +tentacle.5 -umbrella #client
         crimson_osd_obc_lru_size uint advanced =10
          Number of object contexts that a Crimson OSD keeps in each of its caches
         +reef @osd
@@ -123,16 +135,16 @@ extension OptionDeclarations {
         crimson_osd_scheduler_concurrency uint advanced
          Number of operations that a Crimson OSD's scheduler admits at once; 0 for no limit
         +reef @osd
-        crimson_alien_op_num_threads uint advanced +reef !startup @osd =6
+        crimson_alien_op_num_threads uint advanced +reef -umbrella !startup @osd =6
          Number of ordinary threads on which a Crimson OSD runs BlueStore
-        crimson_seastar_cpu_cores str advanced +squid !startup @osd
+        crimson_seastar_cpu_cores str advanced +squid -umbrella !startup @osd
          CPU cores, in cpuset notation, to which a Crimson OSD pins its reactors, one on each
         crimson_seastar_smp uint advanced +reef -squid !startup @osd =1
          Number of Seastar reactors, and thus cores, that a Crimson OSD uses
-        crimson_alien_thread_cpu_cores str advanced +reef @osd
+        crimson_alien_thread_cpu_cores str advanced +reef -umbrella @osd
          CPU cores, in cpuset notation, on which a Crimson OSD runs its BlueStore threads
         +squid !startup
-        crimson_seastar_num_threads uint advanced +squid !startup @osd <0 >32
+        crimson_seastar_num_threads uint advanced +squid -umbrella !startup @osd <0 >32
          Number of unpinned reactors that a Crimson OSD runs if crimson_seastar_cpu_cores is empty
         crimson_reactor_task_quota_ms float advanced +tentacle !startup @osd =0.5
          Milliseconds for which a Seastar reactor runs tasks before it polls for I/O
@@ -142,6 +154,16 @@ extension OptionDeclarations {
          Disk latency in milliseconds that Seastar's I/O scheduler aims for; 0 uses Seastar's default
         crimson_osd_stat_interval int advanced +squid @osd
          Seconds between the load statistics that a Crimson OSD logs; 0 logs none
+        crimson_poll_mode bool advanced +umbrella !startup @osd
+         Keep the reactors busy polling, which occupies their CPUs fully
+        crimson_osd_max_send_buffers uint advanced +umbrella @osd <1 >65535 =1024
+         Most buffers that a crimson OSD passes to one socket write
+        crimson_allow_pg_split bool advanced +umbrella @osd @mon =true
+         Permit a higher pg_num for a crimson pool
+        crimson_bluestore_num_threads uint advanced +umbrella !startup @osd =6
+         Size of the thread pool in which a crimson OSD runs BlueStore
+        crimson_bluestore_cpu_set str advanced +umbrella !startup @osd
+         CPUs for the BlueStore threads of a crimson OSD, as a cpuset(7) list
         seastore_segment_size size advanced +reef @osd =67108864
          Size of the segments that SeaStore writes sequentially and reclaims as a unit
         seastore_device_size size dev +reef @osd =53687091200
@@ -151,15 +173,23 @@ extension OptionDeclarations {
         seastore_journal_iodepth_limit uint dev +reef @osd =5
         seastore_journal_batch_preferred_fullness float dev +reef @osd =0.95
         seastore_default_max_object_size uint dev +reef @osd =16777216
-        seastore_default_object_metadata_reservation uint dev +reef @osd =16777216
+        seastore_default_object_metadata_reservation uint dev +reef -umbrella @osd =16777216
         seastore_full_integrity_check bool dev +squid @osd
         seastore_max_data_allocation_size size advanced +squid @osd
          Largest extent that SeaStore allocates for object data; 0 for no limit
         +squid -tentacle =32768
-        seastore_cache_lru_size size advanced +reef @osd =67108864
+        seastore_cachepin_size_pershard size advanced +umbrella @osd =2147483648
+         Size of each reactor's extent cache in SeaStore
+        seastore_cachepin_type str dev +umbrella @osd |LRU |2Q =LRU
+         Eviction policy of SeaStore's extent cache
+        seastore_cachepin_2q_in_ratio float advanced +umbrella @osd =0.5
+         Share of the 2Q cache that holds extents which were used only once
+        seastore_cachepin_2q_out_ratio float advanced +umbrella @osd =0.5
+         Size of the 2Q cache's list of evicted extents, relative to the cache
+        seastore_cache_lru_size size advanced +reef -umbrella @osd =67108864
          Memory for SeaStore's cache of clean extents in each reactor
         +tentacle =2147483648
-        seastore_obj_data_write_amplification float advanced +reef @osd =1.25
+        seastore_obj_data_write_amplification float advanced +reef -umbrella @osd =1.25
          Write amplification above which SeaStore splits an extent instead of rewriting all of it
         seastore_max_concurrent_transactions uint advanced +reef @osd =8
          Number of transactions that SeaStore admits at once in each reactor
@@ -172,8 +202,21 @@ extension OptionDeclarations {
          Usage of SeaStore's main tier above which cold data starts moving to the cold tier
         seastore_multiple_tiers_fast_evict_ratio float advanced +reef @osd =0.7
          Usage of SeaStore's main tier above which data moves to the cold tier at full speed
+        seastore_hot_tier_generations uint advanced +umbrella @osd <5 =5
+         How many age classes SeaStore has on its fast or only devices
+        seastore_cold_tier_generations uint advanced +umbrella @osd =3
+         How many age classes SeaStore has on its slow devices
+        seastore_segment_cleaner_gc_formula str advanced +umbrella @osd |greedy |cost_benefit |benefit \
+        =cost_benefit
+         How SeaStore ranks segments for garbage collection
+        seastore_segment_cleaner_gc_autotune bool advanced +umbrella @osd =true
+         Collect the emptiest segment instead if the ranked choice would free much less
+        seastore_segment_cleaner_gc_autotune_ratio float advanced +umbrella @osd <1 =2
+         How many times more the emptiest segment must free to be preferred
         seastore_data_delta_based_overwrite size dev +squid @osd
         seastore_disable_end_to_end_data_protection bool dev +squid @osd =true
+        seastore_require_partition_count_match_reactor_count bool advanced +umbrella !startup @osd =true
+         Refuse to start SeaStore with another number of reactors than it was created with
         bdev_type str advanced |aio |spdk |pmem |hm_smr
          Driver for BlueStore's block devices; empty detects it from the device
         +squid |aio |spdk |pmem
@@ -191,7 +234,7 @@ extension OptionDeclarations {
          Emit OpenTelemetry spans for requests to a Jaeger agent
         jaeger_agent_port int advanced +reef @rgw @osd =6799
          UDP port of the Jaeger agent on the local host
-        mgr_ttl_cache_expire_seconds uint dev !startup @mgr
+        mgr_ttl_cache_expire_seconds uint dev -umbrella !startup @mgr
         +reef !
         objectstore_debug_throw_on_failed_txc bool dev +reef
         ceph_assert_supresssions str dev +tentacle
@@ -201,7 +244,7 @@ extension OptionDeclarations {
         service_unique_id str advanced +squid !no_mon_update !startup @common #service
          Identifier that a daemon publishes in its performance counters, so that metrics can tell \
         instances apart
-        crimson_osd_objectstore str advanced +tentacle !create @osd |bluestore |seastore |cyanstore \
+        crimson_osd_objectstore str advanced +tentacle -umbrella !create @osd |bluestore |seastore |cyanstore \
         =bluestore
          Storage backend of a Crimson OSD
         """

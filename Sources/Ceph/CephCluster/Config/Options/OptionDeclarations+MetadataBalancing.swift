@@ -187,6 +187,8 @@ extension OptionDeclarations {
         mds_task_status_update_interval float dev @mds =2
         mds_max_snaps_per_dir uint advanced !runtime @mds <0 >4096 =100
          Number of snapshots that one directory may have
+        mds_use_global_snaprealm_seq_for_subvol bool advanced +umbrella !runtime @mds =true
+         Use the global snapshot sequence to decide when a subvolume's inodes are copied on write
         mds_asio_thread_count uint advanced @mds #mds <1 =2
          Meant as the number of MDS threads for asynchronous completions; Ceph 18 and later do not read it
         mds_ping_grace secs advanced !runtime @mds =15
@@ -228,5 +230,7 @@ extension OptionDeclarations {
         +squid -tentacle <8
         mds_file_blockdiff_max_concurrent_object_scans uint advanced +squid @mds <1 =16
          Number of objects examined in parallel to find the blocks of a file that differ between snapshots
+        subv_metrics_window_interval secs dev +umbrella @mds <30 =30
+         Period over which an MDS aggregates the metrics of a subvolume
         """
 }

@@ -18,6 +18,20 @@ extension OptionDeclarations {
          Duration from which a finished monitor request is kept for 'dump_historic_slow_ops'
         mon_data str advanced !no_mon_update @mon =/var/lib/ceph/mon/$cluster-$id
          The monitor's data directory, which holds its store and keyring
+        mon_backup_path str advanced +umbrella !runtime @mon =/var/backups/ceph/mon/$cluster-$id
+         Directory in which a monitor keeps backups of its store
+        mon_backup_min_avail int advanced +umbrella !runtime @mon <0 >100 =10
+         Skip a backup unless more than this percentage of the backups' file system is free
+        mon_backup_keep_last uint advanced +umbrella !runtime @mon =6
+         How many of the newest backups a cleanup keeps
+        mon_backup_keep_hourly uint advanced +umbrella !runtime @mon =5
+         For how many of the latest hours a cleanup keeps one backup each
+        mon_backup_keep_daily uint advanced +umbrella !runtime @mon =7
+         For how many of the latest days a cleanup keeps one backup each
+        mon_backup_interval secs advanced +umbrella !runtime @mon
+         Time between automatic backups; 0 makes none
+        mon_backup_cleanup_interval secs advanced +umbrella !runtime @mon
+         Time between automatic cleanups of backups; 0 makes none
         mon_initial_members str advanced !no_mon_update !cluster_create @mon
          Monitors of a new cluster of which a majority must be present to form the first quorum
         mon_compact_on_start bool advanced @mon
@@ -146,6 +160,8 @@ extension OptionDeclarations {
          Score lead over the current leader that a monitor outside the quorum needs to force an election
         mon_warn_on_degraded_stretch_mode bool advanced @mon =true
          Raise a health warning while a stretch cluster runs on one site or recovers from that
+        mon_warn_on_colocated_monitors bool advanced +umbrella @mon
+         Warn if several monitors share an IP address
         mon_stretch_cluster_recovery_ratio float advanced @mon <0.51 >1 =0.6
          Fraction of all OSDs that must be up for a degraded stretch cluster to begin recovery
         mon_stretch_recovery_min_wait float advanced @mon <1 =15
@@ -171,9 +187,11 @@ extension OptionDeclarations {
         mon_max_pg_per_osd uint advanced @mgr <1 =250
          PGs per OSD above which pool creation and growth are refused and TOO_MANY_PGS is raised
         +reef !runtime @mgr @mon
+        +umbrella =500
         mon_target_pg_per_osd uint advanced <1 =100
          Number of PG replicas per OSD that the autoscaler aims for
         +reef @mgr
+        +umbrella =200
         mon_pg_warn_max_object_skew float advanced @mgr =10
          Raise MANY_OBJECTS_PER_PG for a pool with this many times the average objects per PG
         mon_pg_warn_min_objects int advanced @mgr =10000

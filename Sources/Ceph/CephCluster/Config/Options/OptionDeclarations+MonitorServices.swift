@@ -12,10 +12,12 @@ extension OptionDeclarations {
         mon_debug_dump_transactions bool dev @mon &mon_debug_dump_location
         mon_debug_dump_json bool dev @mon &mon_debug_dump_transactions
         mon_debug_dump_location str dev @mon &mon_debug_dump_transactions =/var/log/ceph/$cluster-$name.tdump
-        mon_debug_no_require_squid bool dev +squid !cluster_create @mon
+        mon_debug_no_require_squid bool dev +squid -umbrella !cluster_create @mon
          For tests: with mon_debug_no_require_tentacle, a new cluster requires only Reef OSDs
         mon_debug_no_require_tentacle bool dev +tentacle !cluster_create @mon
          For tests: a new cluster does not require Tentacle OSDs
+        mon_debug_no_require_umbrella bool dev +umbrella !cluster_create @mon
+         For tests: a new cluster does not require Umbrella OSDs
         mon_debug_no_require_quincy bool dev +quincy -squid !cluster_create @mon
          For tests: with mon_debug_no_require_reef, a new cluster requires only Pacific OSDs
         mon_debug_no_require_reef bool dev +reef -tentacle !cluster_create @mon

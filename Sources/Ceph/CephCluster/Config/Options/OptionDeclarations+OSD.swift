@@ -113,6 +113,7 @@ extension OptionDeclarations {
          ID of the CRUSH rule for new replicated pools; -1 takes the lowest replicated rule
         osd_pool_erasure_code_stripe_unit size advanced @mon =4096
          Data per shard in each stripe of a new erasure-coded pool whose profile has no stripe_unit
+        +umbrella =0
         osd_pool_default_crimson bool advanced +reef !runtime @mon
          Create pools with the crimson flag, which restricts them to what Crimson OSDs support
         osd_pool_default_size uint advanced !runtime @mon <0 >10 =3

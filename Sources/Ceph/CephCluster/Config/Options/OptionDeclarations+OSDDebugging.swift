@@ -38,6 +38,7 @@ extension OptionDeclarations {
          Duration, in seconds, from which a finished OSD request is kept for 'dump_historic_slow_ops'
         osd_target_transaction_size int advanced =30
          Number of items per transaction in bulk work such as deleting a PG or trimming osdmaps
+        +umbrella uint advanced =30
         osd_delete_sleep float advanced !runtime
          Seconds of pause between the batches that delete a PG; 0 uses the value for the device type
         +reef @osd
@@ -105,6 +106,7 @@ extension OptionDeclarations {
          Fraction of rocksdb_cache_size used to cache rows instead of blocks
         rocksdb_cache_shard_bits int advanced =4
          Log2 of the number of independently locked parts of RocksDB's block cache
+        +umbrella !startup
         rocksdb_cache_type str advanced =binned_lru
          Implementation of RocksDB's block cache: binned_lru, lru or clock
         rocksdb_block_size size advanced =4096
@@ -196,6 +198,7 @@ extension OptionDeclarations {
         osd_objectstore str advanced !create |bluestore |filestore |memstore |kstore =bluestore
          Storage backend with which a new OSD is created
         +reef |bluestore |filestore |memstore |kstore |seastore |cyanstore
+        +umbrella |bluestore |filestore |memstore |seastore |cyanstore
         osd_objectstore_ideal_list_max uint advanced +tentacle &osd_memory_target =64
          Number of objects that an OSD lists from its backend in one batch
         osd_objectstore_tracing bool advanced

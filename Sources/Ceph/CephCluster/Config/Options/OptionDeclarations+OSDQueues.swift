@@ -47,36 +47,45 @@ extension OptionDeclarations {
          Capacity guaranteed to client I/O by the custom mClock profile, in IOPS
         +reef float advanced @osd <0 >1 =0
          Fraction of OSD capacity guaranteed to client I/O by the custom mClock profile
+        +umbrella &osd_op_queue &osd_mclock_profile
         osd_mclock_scheduler_client_wgt uint advanced &osd_op_queue =1
          Weight of client I/O when the custom mClock profile divides spare capacity
         +reef @osd
+        +umbrella &osd_op_queue &osd_mclock_profile
         osd_mclock_scheduler_client_lim uint advanced &osd_op_queue =999999
          Ceiling on client I/O in the custom mClock profile, in IOPS
         +reef float advanced @osd <0 >1 =0
          Ceiling on client I/O in the custom mClock profile, as a fraction of OSD capacity; 0 for none
+        +umbrella &osd_op_queue &osd_mclock_profile
         osd_mclock_scheduler_background_recovery_res uint advanced &osd_op_queue =1
          Capacity guaranteed to recovery by the custom mClock profile, in IOPS
         +reef float advanced @osd <0 >1 =0
          Fraction of OSD capacity guaranteed to recovery by the custom mClock profile
+        +umbrella &osd_op_queue &osd_mclock_profile
         osd_mclock_scheduler_background_recovery_wgt uint advanced &osd_op_queue =1
          Weight of recovery when the custom mClock profile divides spare capacity
         +reef @osd
+        +umbrella &osd_op_queue &osd_mclock_profile
         osd_mclock_scheduler_background_recovery_lim uint advanced &osd_op_queue =999999
          Ceiling on recovery in the custom mClock profile, in IOPS
         +reef float advanced @osd <0 >1 =0
          Ceiling on recovery in the custom mClock profile, as a fraction of OSD capacity; 0 for none
+        +umbrella &osd_op_queue &osd_mclock_profile
         osd_mclock_scheduler_background_best_effort_res uint advanced &osd_op_queue =1
          Capacity guaranteed to scrubs and similar work by the custom mClock profile, in IOPS
         +reef float advanced @osd <0 >1 =0
          Fraction of OSD capacity guaranteed to scrubs and similar work by the custom mClock profile
+        +umbrella &osd_op_queue &osd_mclock_profile
         osd_mclock_scheduler_background_best_effort_wgt uint advanced &osd_op_queue =1
          Weight of scrubs and similar work when the custom mClock profile divides spare capacity
         +reef @osd
+        +umbrella &osd_op_queue &osd_mclock_profile
         osd_mclock_scheduler_background_best_effort_lim uint advanced &osd_op_queue =999999
          Ceiling on scrubs and similar work in the custom mClock profile, in IOPS
         +reef float advanced @osd <0 >1 =0
          Ceiling on scrubs and similar work in the custom mClock profile, as a fraction of \
         capacity; 0 for none
+        +umbrella &osd_op_queue &osd_mclock_profile
         osd_mclock_scheduler_anticipation_timeout float advanced
          Seconds of pause between requests for which mClock still treats their source as continuously busy
         +reef @osd

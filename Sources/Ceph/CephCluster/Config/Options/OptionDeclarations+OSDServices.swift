@@ -11,6 +11,7 @@ extension OptionDeclarations {
          Mark OSD heartbeat packets for low-delay handling by the network
         osd_heartbeat_min_size size advanced =2000
          Size to which heartbeats are padded, so that they expose MTU mismatches
+        osd_min_split_replica_read_size uint dev +umbrella
         osd_pg_max_concurrent_snap_trims uint advanced <1 =2
          Number of clones that one PG trims in parallel after a snapshot is deleted
         osd_max_trimming_pgs uint advanced =2
@@ -104,6 +105,8 @@ extension OptionDeclarations {
          Load average per CPU above which an OSD postpones scheduled scrubs
         +reef @osd
         +tentacle =10
+        osd_scrub_queued_snaptrims_limit uint advanced +umbrella @osd =500
+         Postpone regular scrubs while an OSD has more snapshots than this to trim
         osd_scrub_min_interval float advanced &osd_scrub_max_interval =86400
          Seconds after its last scrub at which a PG becomes due for another
         +reef @osd
@@ -155,6 +158,7 @@ extension OptionDeclarations {
         osd_deep_scrub_stride size advanced =524288
          Size of each read of object data in a deep scrub
         +reef @osd
+        +umbrella =4194304
         osd_deep_scrub_keys int advanced =1024
          Number of omap entries in each read of a deep scrub
         +reef @osd

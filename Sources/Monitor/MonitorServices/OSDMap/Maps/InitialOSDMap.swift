@@ -37,7 +37,7 @@ struct InitialOSDMap: OSDMapComponent {
             options.table.option(named: option.rawValue) != nil && options.bool(option)
         }
         let steps: [(CephRelease, BoolOption)] = [
-            (.tentacle, .mon_debug_no_require_tentacle),
+            (.umbrella, .mon_debug_no_require_umbrella), (.tentacle, .mon_debug_no_require_tentacle),
             (.squid, .mon_debug_no_require_squid),
             (.reef, .mon_debug_no_require_reef), (.quincy, .mon_debug_no_require_quincy),
             (.pacific, .mon_debug_no_require_pacific),

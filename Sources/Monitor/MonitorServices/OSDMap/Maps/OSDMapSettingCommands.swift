@@ -116,7 +116,7 @@ struct OSDMapSettingCommands: OSDMapCommands {
                 .invalid, "unrecognized release \(name)" + UnsupportedRelease.advice(ifNamed: name))
         }
         if release == next.requireOSDRelease { return .reply("") }
-        if next.requireOSDRelease < .luminous, !isSure {
+        if next.requireOSDRelease < (call.release >= .umbrella ? .squid : .luminous), !isSure {
             throw CommandError(
                 .operationNotPermitted,
                 "Not advisable to continue since current 'require_osd_release' refers to a very old Ceph"

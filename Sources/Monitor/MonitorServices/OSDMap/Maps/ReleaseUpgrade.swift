@@ -3,7 +3,7 @@ import CephPlacement
 import MonitorStore
 import NIOCore
 
-/// Removes the data that only older OSDs needed, in the first epoch that requires a newer release.
+/// Converts the osdmap and its records, in the first epoch that requires a newer release.
 struct ReleaseUpgrade: OSDMapComponent {
     let service: OSDMapService
 
@@ -24,6 +24,7 @@ struct ReleaseUpgrade: OSDMapComponent {
                 changes.oldBlocklist.append(address)
             }
         }
+        if old < .umbrella, new >= .umbrella { declarePoolLayouts(&changes) }
         guard old < .octopus, new >= .octopus else { return }
         for (number, pool) in next.pools {
             let mode = PGPool.CacheMode(rawValue: pool.cacheMode)
@@ -37,5 +38,13 @@ struct ReleaseUpgrade: OSDMapComponent {
             }
         }
         try service.snapshots.combinePurgedSnaps(into: &transaction)
+    }
+
+    private func declarePoolLayouts(_ changes: inout OSDMap.Incremental) {
+        for (number, pool) in next.pools {
+            // As in Ceph, a profile that no longer loads does not hold up the upgrade.
+            let code = pool.isErasure ? try? service.erasureCodes.erasureCode(pool.erasureCodeProfile) : nil
+            changes.withPool(number, of: next) { $0.declareLayout(code: code) }
+        }
     }
 }

@@ -17,17 +17,27 @@ struct ECOptimizations: OSDMapComponent {
             return
         }
         let hadThem = pool.allowsECOptimizations
-        try optimize(&pool, try service.erasureCodes.erasureCode(pool.erasureCodeProfile))
+        let code = try service.erasureCodes.erasureCode(pool.erasureCodeProfile)
+        try optimize(&pool, code)
+        if next.requireOSDRelease >= .umbrella { pool.declareAbilities(code: code) }
         guard !hadThem else { return }
         reorderTemporaries(of: pool, number)
     }
 
-    /// Gives a new pool the optimizations if options ask for them and it can have them.
-    func optimizeByDefault(_ pool: inout PGPool, _ code: ErasureCode?) {
-        guard context.release >= .tentacle, context.options.bool(.osd_pool_default_flag_ec_optimizations),
-            let code, (try? checkOptimizations(of: pool)) != nil
-        else { return }
-        try? optimize(&pool, code)
+    /// Gives a new pool the optimizations if options ask for them and it can have them. Since 21, a crimson pool needs them.
+    func optimizeNewPool(_ pool: inout PGPool, _ code: ErasureCode) throws {
+        let areNeeded = context.release >= .umbrella && pool.flags.contains(.crimson)
+        guard areNeeded || areDefault else { return }
+        do {
+            try checkOptimizations(of: pool)
+            try optimize(&pool, code)
+        } catch {
+            if areNeeded { throw error }
+        }
+    }
+
+    var areDefault: Bool {
+        context.release >= .tentacle && context.options.bool(.osd_pool_default_flag_ec_optimizations)
     }
 
     private func checkOptimizations(of pool: PGPool) throws {

@@ -52,10 +52,16 @@ final class ErasureCodes: OSDMapComponent {
         }
     }
 
+    /// Since 21, an option of 0 leaves the choice to the monitor.
+    private func defaultStripeUnit(of code: ErasureCode) -> Int64 {
+        let unit: Int64 = context.options.int(.osd_pool_erasure_code_stripe_unit)
+        guard unit == 0, context.release >= .umbrella else { return unit }
+        return code.allowsOptimizations && ECOptimizations(service: service).areDefault ? 16384 : 4096
+    }
+
     /// - Throws: if the width is 0 or does not fit in the pool's field. OSDs could not use such a pool.
     func stripeWidth(of code: ErasureCode) throws -> UInt32 {
-        let unit =
-            try stripeUnit(in: code.profile) ?? context.options.int(.osd_pool_erasure_code_stripe_unit)
+        let unit = try stripeUnit(in: code.profile) ?? defaultStripeUnit(of: code)
         func width(ofChunks size: Int) throws -> UInt32 {
             let (product, overflows) = size.multipliedReportingOverflow(by: code.dataChunks)
             guard !overflows, product > 0, let width = UInt32(exactly: product) else {

@@ -1,5 +1,6 @@
 import CephCommands
 import CephEncoding
+import CephPlacement
 
 /// Commands for erasure code profiles.
 struct ErasureProfileCommands: OSDMapCommands {
@@ -42,6 +43,9 @@ struct ErasureProfileCommands: OSDMapCommands {
             throw CommandError(
                 .invalid, "erasure-code-profile \(wanted.inBraces) must contain a plugin entry")
         }
+        if call.release >= .umbrella {
+            try checkWord(of: wanted, isForced: isForced, isSure: try call.isSure())
+        }
         let profile = try normalized(wanted, isForced: isForced)
         // Ceph mentions that it loads a plug-in, once for each.
         let status = service.erasureCodes.noteUse(ofPlugin: plugin) ? "load: \(plugin) " : ""
@@ -58,6 +62,21 @@ struct ErasureProfileCommands: OSDMapCommands {
         }
         service.erasureCodes.addProfile(name, profile)
         return .propose(status)
+    }
+
+    private func checkWord(of profile: CephMap<String, String>, isForced: Bool, isSure: Bool) throws {
+        let (risks, start) = (ErasureProfileRisks(profile), "erasure-code-profile: \(profile.inBraces)")
+        guard !risks.isWordOutOfRange else {
+            throw CommandError(.invalid, "\(start) The value of w must be greater than 2 and less than 256.")
+        }
+        guard risks.compositeSuccessor != nil, !(isForced && isSure) else { return }
+        guard isForced || isSure else {
+            throw CommandError(.invalid, "\(start) must use a w value such that w+1 is prime.")
+        }
+        throw CommandError(
+            .operationNotPermitted,
+            "Creating a blaum-roth erasure code profile with a w+1 value that is not prime is dangerous, as it can cause data corruption."
+                + " You need to use both --yes-i-really-mean-it and --force flags.")
     }
 
     /// Checks that a profile may be overridden. Pools refer to a profile by name, so different chunk counts would make

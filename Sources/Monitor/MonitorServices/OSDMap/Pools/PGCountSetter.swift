@@ -13,9 +13,25 @@ struct PGCountSetter: OSDMapComponent {
             "pool \(what) change is disabled; you must unset nopgchange flag for the pool first")
     }
 
+    /// Since 21, crimson OSDs can split PGs, but they cannot merge them.
+    private func checkCrimson(_ change: PoolChange, of pool: PGPool, from current: UInt32) throws {
+        guard context.release >= .umbrella, pool.flags.contains(.crimson) else { return }
+        let (name, value) = (change.variable, try change.int())
+        guard value >= current else {
+            let remark = name == "pg_num_actual" ? " (shrinking)" : ""
+            throw CommandError(.notSupported, "crimson-osd does not support decreasing \(name)\(remark)")
+        }
+        guard value == current || context.options.bool(.crimson_allow_pg_split) else {
+            let remark = name == "pg_num" ? " for crimson pool" : ""
+            throw CommandError(
+                .operationNotPermitted, "crimson_allow_pg_split is false; \(name) increase denied\(remark)")
+        }
+    }
+
     /// Sets the actual number of PGs, which the manager brings to the target step by step.
     func setActualPGNum(_ change: PoolChange, of pool: inout PGPool) throws -> Bool {
         if context.release >= .reef { try checkPGChange(pool, "pg_num") }
+        try checkCrimson(change, of: pool, from: pool.pgNum)
         let value = try change.int()
         if value == Int64(pool.pgNum) { return false }
         guard value >= 0, value <= settings.maxPoolPGNum, let count = UInt32(exactly: value) else {
@@ -53,6 +69,7 @@ struct PGCountSetter: OSDMapComponent {
 
     func setPGNum(_ change: PoolChange, of pool: inout PGPool, _ number: Int64) throws -> Bool {
         try checkPGChange(pool, "pg_num")
+        try checkCrimson(change, of: pool, from: pool.pgNumTarget)
         let value = try change.int()
         if value == Int64(pool.pgNumTarget) { return false }
         guard value > 0, value <= settings.maxPoolPGNum, let count = UInt32(exactly: value) else {
@@ -99,6 +116,7 @@ struct PGCountSetter: OSDMapComponent {
 
     func setActualPGPNum(_ change: PoolChange, of pool: inout PGPool) throws {
         try checkPGChange(pool, "pgp_num")
+        try checkCrimson(change, of: pool, from: pool.pgpNum)
         let value = try change.int()
         guard value > 0 else {
             throw CommandError(.invalid, "specified pgp_num must > 0, but you set to \(value)")
@@ -114,6 +132,7 @@ struct PGCountSetter: OSDMapComponent {
 
     func setPGPNum(_ change: PoolChange, of pool: inout PGPool) throws {
         try checkPGChange(pool, "pgp_num")
+        try checkCrimson(change, of: pool, from: pool.pgpNumTarget)
         let value = try change.int()
         guard value > 0 else {
             throw CommandError(.invalid, "specified pgp_num must > 0, but you set to \(value)")

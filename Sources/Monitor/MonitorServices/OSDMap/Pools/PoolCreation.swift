@@ -67,8 +67,11 @@ struct PoolCreation: OSDMapComponent {
         setOptions(&pool, wanted)
         try setDefaults(&pool)
         pool.flags = defaultFlags(isBulk: wanted.isBulk)
-        if isCrimson { pool.flags.formUnion([.crimson, .noPGChange]) }
-        ECOptimizations(service: service).optimizeByDefault(&pool, code)
+        if isCrimson {
+            pool.flags.formUnion(context.release >= .umbrella ? .crimson : [.crimson, .noPGChange])
+        }
+        if let code { try ECOptimizations(service: service).optimizeNewPool(&pool, code) }
+        if next.requireOSDRelease >= .umbrella { pool.declareAbilities(code: code) }
         setStretch(&pool)
         return draft.addPool(pool, named: wanted.name, to: next)
     }

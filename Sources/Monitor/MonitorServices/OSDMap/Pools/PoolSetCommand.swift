@@ -60,6 +60,9 @@ struct PoolSetCommand: OSDMapCommands {
         case "allow_ec_optimizations":
             try ECOptimizations(service: service).setOptimizations(change, of: &pool, number)
         case "allow_ec_overwrites": try allowOverwrites(change, of: &pool, number)
+        case "set_pool_flags" where context.release >= .umbrella,
+            "unset_pool_flags" where context.release >= .umbrella:
+            try setRawFlags(change, of: &pool)
         case "fast_read":
             if pool.isReplicated {
                 throw CommandError(.invalid, "fast read is not supported in replication pool")
@@ -79,11 +82,27 @@ struct PoolSetCommand: OSDMapCommands {
     private func setFlag(_ change: PoolChange, of pool: inout PGPool) throws {
         guard let flag = PoolVariable.named(change.variable)?.flag else { return }
         let isSet = try change.bool()
-        // Crimson OSDs cannot split or merge PGs.
-        guard isSet || flag != .noPGChange || !pool.flags.contains(.crimson) else {
+        // Before 21, crimson OSDs can neither split nor merge PGs.
+        guard isSet || context.release >= .umbrella || flag != .noPGChange || !pool.flags.contains(.crimson)
+        else {
             throw CommandError(.invalid, "cannot clear FLAG_NOPGCHANGE on a crimson pool")
         }
         if isSet { pool.flags.insert(flag) } else { pool.flags.remove(flag) }
+    }
+
+    private func setRawFlags(_ change: PoolChange, of pool: inout PGPool) throws {
+        guard change.isSure else {
+            throw CommandError(.invalid, "This is a development tool and should not be used in production.")
+        }
+        guard let bits = try? change.int() else { throw CommandError(.invalid, "expecting integer value") }
+        var flags = PGPool.Flags(rawValue: UInt64(bitPattern: bits))
+        // The older encoding would drop this flag.
+        if next.requireOSDRelease < .umbrella { flags.remove(.splitReads) }
+        if change.variable == "set_pool_flags" {
+            pool.flags.formUnion(flags)
+        } else {
+            pool.flags.subtract(flags)
+        }
     }
 
     // MARK: Size and rule

@@ -41,16 +41,25 @@ final class StretchCommands {
             }
             return value
         }
-        let tiebreaker = try argument("tiebreaker_mon", "tiebreaker monitor")
+        var tiebreaker =
+            try call.release >= .umbrella
+            ? call.arguments.string("tiebreaker_mon") ?? "" : argument("tiebreaker_mon", "tiebreaker monitor")
         let rule = try argument(
             "new_crush_rule", "new crush rule that spreads out copies over multiple sites")
         let bucket = try argument("dividing_bucket", "dividing bucket")
         try osdMaps.checkClusterFeatures(.stretchMode)
         try osdMaps.stretch.checkPoolsCanStretch(ruleName: rule)
-        try checkSites(dividedBy: bucket, tiebreaker: tiebreaker)
+        if call.release >= .umbrella {
+            let choice = TiebreakerChoice(
+                monMap: monMaps.context.monmap, crush: osdMaps.pending.next.crush, siteType: bucket)
+            tiebreaker = try choice.tiebreaker(named: tiebreaker)
+        } else {
+            try checkSites(dividedBy: bucket, tiebreaker: tiebreaker)
+        }
         try osdMaps.drafts.apply {
             try osdMaps.stretch.enableStretchMode(dividingBucket: bucket, ruleName: rule)
         }
+        pending.strategy = .connectivity
         pending.disallowedLeaders.insert(tiebreaker)
         pending.tiebreakerMonitor = tiebreaker
         pending.stretchModeEnabled = true
