@@ -5,6 +5,7 @@ import Synchronization
 /// The daemon's background tasks whose last attempt has failed. They are in `ceph health` until an attempt succeeds.
 final class FailingTasks: Sendable {
     enum Task: Hashable {
+        case backups(BackupRunner.Kind)
         case listening
         case movingStoreBack
         case savingRepairSettings

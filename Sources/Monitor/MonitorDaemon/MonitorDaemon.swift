@@ -282,6 +282,8 @@ package final class MonitorDaemon: @unchecked Sendable {
                 let counters = CounterCollection(
                     monitor: monitor, store: self.store.counters, messenger: self.messenger)
                 let commands = AdminCommands(monitor: monitor, log: self.log, counters: counters)
+                commands.backups = self.scheduleBackups(of: monitor)
+                counters.backups = commands.backups
                 commands.messengers["mon"] = self.messenger
                 commands.messengers["mon-mgrc"] = self.managerLink?.ownMessenger
                 monitor.onTell = { [unowned commands] in commands.run($0, for: $1, $2) }

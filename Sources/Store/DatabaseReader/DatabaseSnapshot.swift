@@ -107,7 +107,11 @@ public final class DatabaseSnapshot: Sendable {
         let lacksLog = logs.isEmpty && store.version.editCount > 1 && oldestLogNumber > 0
         hasOnlyObsoleteLogs =
             lacksLog && engine == .rocksDB && files.contains { FileNames.logNumber($0.name) != nil }
-        hasLostLog = lacksLog && !hasOnlyObsoleteLogs
+        // A backup leaves out an empty log. Its restore has OPTIONS but no IDENTITY, until RocksDB opens it.
+        let names = files.map(\.name)
+        let isFreshlyRestored =
+            !names.contains(FileNames.identity) && names.contains { $0.hasPrefix("OPTIONS-") }
+        hasLostLog = lacksLog && !hasOnlyObsoleteLogs && !isFreshlyRestored
     }
 
     /// Opens the files and reads the logs. Everything is read again if a writer may have interfered: RocksDB can rename an

@@ -31,6 +31,11 @@ package struct RocksDBBackup: Sendable {
     /// The N of `meta/N`.
     package var number: UInt32 { UInt32(Self.name(of: path)) ?? 0 }
 
+    /// The bytes of all files, including those that other backups share.
+    package var size: UInt64 {
+        files.values.reduce(0) { $0 + UInt64((try? FileStatus(of: "\(directory)/\($1.path)").size) ?? 0) }
+    }
+
     /// Reads the list of a backup's files.
     /// - Parameter given: the file `meta/N`, or a backup directory for its newest backup.
     package init(_ given: String) throws {

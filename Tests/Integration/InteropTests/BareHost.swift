@@ -6,7 +6,9 @@ import Testing
 struct BareHost {
     let harness: ClusterHarness
     var directory: String { harness.directory.path }
-    private static let releaseNames = ["16": "pacific", "18": "reef", "19": "squid", "20": "tentacle"]
+    private static let releaseNames = [
+        "16": "pacific", "18": "reef", "19": "squid", "20": "tentacle", "21": "umbrella",
+    ]
 
     init(fsid: String = UUID().uuidString.lowercased()) throws {
         harness = try ClusterHarness(
@@ -31,11 +33,19 @@ struct BareHost {
     /// - Returns: the standard error output.
     @discardableResult
     func monitor(_ words: String...) throws -> String {
-        let result = try Program.run(
-            OwnCluster.executable, ["-c", harness.configuration, "-i", "a"] + words,
-            environment: ["PATH": directory])
+        let result = try result(of: words)
         try #require(result.status == 0, "\(result.errorText)")
         return result.errorText
+    }
+
+    func result(of words: [String]) throws -> ProgramResult {
+        try Program.run(
+            OwnCluster.executable, ["-c", harness.configuration, "-i", "a"] + words,
+            environment: ["PATH": directory])
+    }
+
+    func value(of option: String) throws -> String {
+        try result(of: ["--show-config-value", option]).text.trimmingCharacters(in: .newlines)
     }
 
     func monctl(_ words: String...) throws -> ProgramResult {

@@ -17,6 +17,7 @@ final class AdminCommands {
     let counters: CounterCollection
     /// The messengers, by the names that ceph-mon gives them.
     var messengers: [String: Messenger] = [:]
+    var backups: BackupSchedule?
     private let session: Session
 
     init(monitor: Monitor, log: FileLog, counters: CounterCollection) {
@@ -34,9 +35,12 @@ final class AdminCommands {
 
         let signature: CommandSignature
         let help: String
+        /// The first release that has the command.
+        let since: CephRelease
         let body: Body
 
-        init(_ signature: String, _ help: String, _ body: @escaping Body) {
+        init(_ signature: String, _ help: String, since: CephRelease = .unknown, _ body: @escaping Body) {
+            self.since = since
             self.signature = CommandSignature(signature)
             self.help = help
             self.body = body
@@ -53,6 +57,7 @@ final class AdminCommands {
                 call.formatted("command_descriptions", commands.dumpDescriptions)
             },
         ] + processEntries + counterEntries + messengerEntries + optionEntries + operationEntries
+        + backupEntries
 
     private static let entriesByPrefix = Dictionary(
         entries.map { ($0.signature.prefix, $0) }, uniquingKeysWith: { first, _ in first })
@@ -96,7 +101,7 @@ final class AdminCommands {
             monitor.auditTell(arguments, $0.code < 0 ? .aborted : .finished)
             answered($0)
         }
-        if let entry = Self.entriesByPrefix[arguments.prefix] {
+        if let entry = Self.entriesByPrefix[arguments.prefix], entry.since <= monitor.release {
             return done(CommandReply(catching: { try entry.body(self, AdminCall(arguments: arguments)) }))
         }
         guard monitor.commands[arguments.prefix]?.isTellOnly ?? false else {
@@ -116,7 +121,9 @@ final class AdminCommands {
             $0.isTellOnly && Self.entriesByPrefix[$0.prefix] == nil
         }
         let all =
-            Self.entries.map { ($0.signature.prefix, $0.signature, $0.help) }
+            Self.entries.filter { $0.since <= monitor.release }.map {
+                ($0.signature.prefix, $0.signature, $0.help)
+            }
             + ofMonitor.map { ($0.prefix, $0.signature, $0.description.help) }
         return all.sorted { $0.0 < $1.0 }
     }

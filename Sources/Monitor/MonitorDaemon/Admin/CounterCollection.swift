@@ -15,6 +15,7 @@ final class CounterCollection {
     private let monitor: Monitor
     private let store: StoreCounters
     let messenger: Messenger?
+    var backups: BackupSchedule?
     /// The values of counters at their last reset.
     private var resets: [Key: PerfCounter.Value] = [:]
 
@@ -42,6 +43,8 @@ final class CounterCollection {
 
     private var counted: [PerfCounter] {
         var counters = (messenger?.counters ?? []) + store.counters + monitor.perfCounters
+        let endOfGroup = counters.lastIndex { $0.group == "mon" }.map { $0 + 1 } ?? counters.endIndex
+        counters.insert(contentsOf: backups?.counters ?? [], at: endOfGroup)
         if !monitor.options.bool(.throttler_perf_counter) {
             counters.removeAll { $0.group.hasPrefix("throttle-") }
         }

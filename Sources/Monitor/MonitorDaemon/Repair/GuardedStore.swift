@@ -20,7 +20,7 @@ final class GuardedStore: DatabaseStore, Sendable {
     let path: String
     let counters: StoreCounters
     private let state: NIOLockedValueBox<UncheckedState>
-    private let runningCompactions = NIOLockedValueBox(0)
+    private let runningJobs = NIOLockedValueBox(0)
 
     /// The wrapper is safe because the lock protects the witness.
     private struct UncheckedState: @unchecked Sendable { var value: State }
@@ -44,7 +44,7 @@ final class GuardedStore: DatabaseStore, Sendable {
     }
 
     /// Closes the database, so that its directory may be renamed.
-    /// - Parameter isStopping: ends the wait for a running compaction.
+    /// - Parameter isStopping: ends the wait for a running compaction or backup.
     /// - Returns: false if it is still open ten seconds after that wait.
     func close(isStopping: () -> Bool) async -> Bool {
         weak let database: AnyObject? = state.withLockedValue { $0.value.database }
@@ -53,7 +53,7 @@ final class GuardedStore: DatabaseStore, Sendable {
             return state
         }
         _ = consume released
-        while runningCompactions.withLockedValue({ $0 > 0 }), !isStopping() {
+        while runningJobs.withLockedValue({ $0 > 0 }), !isStopping() {
             try? await Task.sleep(for: .milliseconds(10))
         }
         for _ in 0..<1000 where database != nil { try? await Task.sleep(for: .milliseconds(10)) }
@@ -104,14 +104,19 @@ final class GuardedStore: DatabaseStore, Sendable {
 
     /// Runs a compaction, and the reads that plan it, on the unguarded database.
     func compacting(_ body: (any DatabaseStore) throws -> Void) throws {
-        runningCompactions.withLockedValue { $0 += 1 }
-        defer { runningCompactions.withLockedValue { $0 -= 1 } }
         do {
-            try body(database)
+            try lending(body)
         } catch let error as StoreError where error.isUnreadableBlock {
             counters.compactionFault.note(error)
             throw error
         }
+    }
+
+    /// Runs a long job on the unguarded database. Closing waits for it.
+    func lending<Result>(_ body: (any DatabaseStore) throws -> Result) throws -> Result {
+        runningJobs.withLockedValue { $0 += 1 }
+        defer { runningJobs.withLockedValue { $0 -= 1 } }
+        return try body(database)
     }
 
     private var database: any DatabaseStore {

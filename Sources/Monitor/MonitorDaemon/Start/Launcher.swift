@@ -108,8 +108,9 @@ package enum Launcher {
             return check.hasPassed ? 0 : 1
         case .extractMonMap(let path): try StoreTasks.extractMonMap(path, configuration)
         case .injectMonMap(let path): try StoreTasks.injectMonMap(path, configuration)
+        case .listBackups(let directory): try BackupTasks.list(directory)
+        case .restoreBackup(let directory): try BackupTasks.restore(from: directory, configuration)
         case .run:
-
             return try await DaemonProcess(job).serve()
         case .help, .version, .generateKeyring, .showConfiguration, .showFile, .showOption: break
         }

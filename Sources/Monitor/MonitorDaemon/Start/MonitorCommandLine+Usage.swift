@@ -14,7 +14,7 @@ extension MonitorCommandLine {
           --mkfs                   create the monitor's store and exit
           --fsid UUID              the cluster's fsid
           --release NAME           the Ceph release that a new cluster starts at, also for --generate-keyring.
-                                   Default: \(CephRelease.newest), or the release of older installed daemons
+                                   Default: the release of the installed daemons, or else \(CephRelease.ofNewClusters)
           --mon-keyvaluedb ENGINE  leveldb or rocksdb (default: leveldb, unless Ceph 17 or later is installed)
           --monmap FILE            the initial monmap (default: built from mon_host)
           --keyring FILE           keyring with the mon. key; with --mkfs, also the cluster's initial keys
@@ -50,6 +50,9 @@ extension MonitorCommandLine {
                                    discard the store and sync it from another monitor
           --extract-monmap FILE    write the store's monmap to FILE and exit
           --inject-monmap FILE     replace the store's monmap with FILE and exit
+          --list-backups DIR       list the backups in a mon_backup_path and exit
+          --restore-backup DIR [--backup-version ID] --yes-i-really-mean-it
+                                   replace the store with the newest or the given backup and exit
 
         configuration:
           --show-config            print all options and exit

@@ -12,6 +12,8 @@ package struct MonitorCommandLine: Sendable {
         case version
         case extractMonMap(String)
         case injectMonMap(String)
+        case listBackups(String)
+        case restoreBackup(String)
         case generateKeyring(String)
         case showConfiguration
         case showFile
@@ -33,6 +35,8 @@ package struct MonitorCommandLine: Sendable {
     package var osdMap: String?
     /// The release at which a new cluster begins.
     package var release: CephRelease?
+    /// The backup for `--restore-backup`; nil for the newest.
+    package var backupVersion: UInt32?
     package var compact = false
     package var forceSync = false
     package var reallyMeanIt = false
@@ -64,6 +68,7 @@ package struct MonitorCommandLine: Sendable {
         try takeAll(environment)
         (environmentOptions, options) = (options, [])
         try takeAll(arguments)
+        try requireTaskForBackupVersion()
         guard isCheck else { return }
         switch task {
         case .run: task = .check
@@ -72,6 +77,11 @@ package struct MonitorCommandLine: Sendable {
             throw UsageError(
                 "--check changes nothing, so it cannot be combined with another task such as --mkfs")
         }
+    }
+
+    private func requireTaskForBackupVersion() throws {
+        if case .restoreBackup = task { return }
+        if backupVersion != nil { throw UsageError("--backup-version requires --restore-backup") }
     }
 
     private mutating func takeAll(_ arguments: [String]) throws {
@@ -105,6 +115,7 @@ package struct MonitorCommandLine: Sendable {
         case "keyring", "-k": keyring = try value()
         case "osdmap": osdMap = try value()
         case "release": release = try knownRelease(try value())
+        case "backup_version": backupVersion = try backupNumber(try value())
         case "set_crush_location":
             let text = try value()
             crushLocation = text.isEmpty ? [] : try location(text)
@@ -166,6 +177,8 @@ package struct MonitorCommandLine: Sendable {
         // `--mkfs` takes precedence over these two, because a new store is created with its monmap.
         case "extract_monmap": takeStoreTask(.extractMonMap(try value()))
         case "inject_monmap": takeStoreTask(.injectMonMap(try value()))
+        case "list_backups": task = .listBackups(try value())
+        case "restore_backup": task = .restoreBackup(try value())
         case "show_config": task = .showConfiguration
         case "show_config_value": task = .showOption(try value())
         case "generate_keyring": task = .generateKeyring(try value())
@@ -207,7 +220,7 @@ package struct MonitorCommandLine: Sendable {
         "extract_monmap", "inject_monmap", "generate_keyring", "help", "version", "show_config",
         "show_config_value", "conf", "cluster", "id",
         "name",
-        "set_crush_location", "status_page",
+        "set_crush_location", "status_page", "list_backups", "restore_backup", "backup_version",
     ]
 
     /// Names the options that were probably meant.
@@ -226,9 +239,17 @@ package struct MonitorCommandLine: Sendable {
 
     private func knownRelease(_ name: String) throws -> CephRelease {
         guard let release = CephRelease(name: name), (.pacific ... .newest).contains(release) else {
-            throw UsageError("--release takes pacific, quincy, reef, squid or tentacle, not '\(name)'")
+            throw UsageError(
+                "--release takes pacific, quincy, reef, squid, tentacle or umbrella, not '\(name)'")
         }
         return release
+    }
+
+    private func backupNumber(_ text: String) throws -> UInt32 {
+        guard let number = UInt32(text) else {
+            throw UsageError("--backup-version takes an ID that --list-backups shows, not '\(text)'")
+        }
+        return number
     }
 
     private func monitorID(_ name: String) throws -> String {

@@ -68,6 +68,16 @@ char *rocksdb_tables_add(rocksdb_tables *tables, void *batch);
 /// Makes all entries durable. Returns null, or an error message that the caller frees.
 char *rocksdb_tables_finish(rocksdb_tables *tables);
 
+/// Adds a backup of an open `rocksdb_t` to a directory of RocksDB's backup engine, and sets `number` to its id.
+/// Returns null, or an error message that the caller frees.
+char *rocksdb_backups_add(const char *directory, void *database, const char *note, uint32_t *number);
+
+/// Deletes these backups, and those that the engine cannot open. Returns null, or an error message that the caller frees.
+char *rocksdb_backups_remove(const char *directory, const uint32_t *numbers, size_t count);
+
+/// Copies a backup into a new database directory. Returns null, or an error message that the caller frees.
+char *rocksdb_backups_restore(const char *directory, uint32_t number, const char *database);
+
 #ifdef __cplusplus
 }
 #endif
