@@ -120,12 +120,15 @@ import Testing
             let (prefix, key, value) = (
                 String(cephBytes: prefix), String(cephBytes: key), ByteBuffer(bytes: bytes)
             )
-            guard let record = try StoredValues.decode(value, prefix: prefix, key: key) else { return true }
+            let isTransaction = prefix == "paxos" && UInt64(key) != nil
+            let record: (any CephRecord)? =
+                try isTransaction
+                ? StoreTransaction.decode(from: value) : StoredValues.decode(value, prefix: prefix, key: key)
             count += 1
-            #expect(record.encoded(level: .umbrella) == value, "\(prefix)/\(key)")
+            #expect(record?.encoded(level: .umbrella) == value, "\(prefix)/\(key)")
             return true
         }
-        #expect(count > 700)
+        #expect(count == 758)
     }
 
     @Test(arguments: [
