@@ -40,7 +40,10 @@ enum BackupTasks {
             Terminal.note(
                 "warning: the backup has no keyring; copy the one of another monitor to \(target)/keyring")
         }
-        Terminal.print("successfully restored \(summary) to \(target); start the monitor as usual")
+        Terminal.print("successfully restored \(summary) to \(target)")
+        Terminal.note(
+            "if the OSDs have newer maps, do not start ceph-mon on this store; 'monstore-tool recover' adds those maps"
+        )
     }
 
     private static func lists(in directory: String) throws -> [String] {
