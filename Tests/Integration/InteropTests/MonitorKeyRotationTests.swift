@@ -35,6 +35,16 @@ struct MonitorKeyRotationTests {
             to: URL(fileURLWithPath: "\(cluster.dataDirectory(name))/keyring"))
     }
 
+    @Test(arguments: [[], ["a"]] as [Set<String>])
+    func `monctl runs a command as mon. on either monitor`(originals: Set<String>) throws {
+        let cluster = try OwnCluster(originals: originals)
+        let identity = [
+            "-c", cluster.configuration, "-n", "mon.", "-k", "\(cluster.dataDirectory())/keyring",
+        ]
+        let reply = try Program.run(Program.built("monctl"), identity + ["auth", "get", "client.admin"])
+        #expect(reply.text.contains("[client.admin]"), "\(reply.errorText)")
+    }
+
     /// 16.2 lacks the feature `cephx_auth_aes256k`, and 20.2 has it.
     @Test(arguments: [nil] + CephRoot.all.filter { $0.release == "tentacle" })
     func `a follower with the old key is cut off before the new key`(root: CephRoot?) throws {

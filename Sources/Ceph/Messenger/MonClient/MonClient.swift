@@ -67,8 +67,10 @@ package final class MonClient: Sendable {
             name: configuration.name, keyring: configuration.keyring, wanted: configuration.services,
             policy: configuration.policy, now: { UTime.now })
         state = NIOLockedValueBox(State(subscriptions: configuration.subscriptions))
+        // ceph-mon would take the holder of the `mon.` key for a peer monitor, and never grant it a client's session.
+        let type = configuration.name.type == .mon ? .client : configuration.name.type
         var messenger = MessengerConfiguration(
-            name: EntityName(configuration.name.type, configuration.number),
+            name: EntityName(type, configuration.number),
             nonce: .random(in: 1...UInt32.max),
             policies: .client, authClient: auth)
         messenger.authPolicy = configuration.policy
