@@ -120,7 +120,7 @@ extension PGStat: CephRecord, TailKeeping {
         if version >= 27 {
             scrub = try decoder.field("scrub") { try ScrubReport(version: version, &$0) }
         }
-        if version >= 22 { lastDegraded = version >= 31 ? try decoder.decode("last_degraded") : lastClean }
+        lastDegraded = version >= 31 ? try decoder.decode("last_degraded") : lastClean
     }
 
     private static let versions: RecordVersions = [.pacific: 26, .quincy: 29, .tentacle: 30, .umbrella: 31]
