@@ -36,6 +36,13 @@ struct BackupPageTests {
         let before = try host.shell(state)
         try host.run("unshare", prints: "clean", "quorum drill", "osd: 1 osds")
         #expect(try host.shell(state) == before)
-        #expect(host.remaining.map(\.text) == ["monctl backup"])
+        // The commands for Ceph's own backups need release 21, which this host lacks (see `MonitorBackupTests`).
+        let ofRelease21 = [
+            "ceph tell mon.ID backup", "ceph tell mon.ID backup_cleanup",
+            "swift-ceph-mon -i ID --list-backups DIRECTORY",
+            "swift-ceph-mon -i ID --restore-backup DIRECTORY --yes-i-really-mean-it",
+        ]
+        let mentioned = ["monctl backup", "ceph health detail", "chown -R"]
+        #expect(Set(host.remaining.map(\.text)) == Set(ofRelease21 + mentioned))
     }
 }
