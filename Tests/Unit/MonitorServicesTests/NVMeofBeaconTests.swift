@@ -16,8 +16,10 @@ import Testing
     private let group: [String: CommandValue] = ["pool": "rbd", "group": "g", "id": "a", "format": "json"]
     private var gateway: NVMeofGateway? { cluster.monitor.services.gateways.map.groups[key]?.gateways["a"] }
 
-    init() throws {
-        cluster = try OSDCluster(osds: 0, release: .tentacle)
+    init() throws { try self.init(at: .tentacle) }
+
+    private init(at release: CephRelease) throws {
+        cluster = try OSDCluster(osds: 0, release: release)
         session = cluster.session(EntityName(.client, 9), OSDCluster.addresses(0, 5500))
     }
 
@@ -79,6 +81,18 @@ import Testing
         try beat(2, .unavailable)
         try beat(3)
         #expect(gateway?.availability == .unavailable)
+    }
+
+    @Test(arguments: [(CephRelease.tentacle, NVMeofGateway.Availability.created), (.umbrella, .unavailable)])
+    func `after 20.2.4, a silent gateway without listeners times out`(
+        release: CephRelease, expected: NVMeofGateway.Availability
+    ) throws {
+        let bench = try Self(at: release)
+        try bench.start()
+        try bench.beat(2, .available, [("x", .deleted), ("y", .deleted)])
+        try #require(bench.gateway?.availability == .created)
+        try bench.cluster.environment.advance(by: .seconds(60))
+        #expect(bench.gateway?.availability == expected)
     }
 
     @Test func `a deleted gateway serves nothing, whatever it reports`() throws {

@@ -15,6 +15,7 @@ import Testing
         var now = UInt64(1_700_000_000_000)
         var osdEpoch = UInt32(10)
         var blocklisted: [EntityAddress] = []
+        var relocatesToAnyLocation = false
 
         @discardableResult
         func change<R>(allowsFailover: Bool = true, _ body: (inout NVMeofGroupChange) throws -> R) rethrows
@@ -28,6 +29,7 @@ import Testing
                 self.osdEpoch += 1
                 return self.osdEpoch
             }
+            change.relocatesToAnyLocation = relocatesToAnyLocation
             defer { (gateways, timers, disasters) = (change.gateways, change.timers, change.disasters) }
             return try body(&change)
         }
@@ -247,6 +249,23 @@ import Testing
         group.change { lost == "a" ? $0.gatewayWentDown("a") : $0.gatewayHasNothing("b") }
         #expect(group.places == places)
         #expect(group.gateways["a"]?.states[0] == .standby)
+    }
+
+    @Test(arguments: [(false, "a c c"), (true, "a a c")])
+    func `since 20.2.5, groups also return to a location that was never declared lost`(
+        relocates: Bool, places: String
+    ) throws {
+        let group = try Group(["a", "b", "c"], locations: ["x", "x", "y"])
+        group.relocatesToAnyLocation = relocates
+        for name in ["a", "b"] {
+            group.change { $0.gatewayWentDown(name) }
+            group.serve("c")
+        }
+        for _ in 0..<5 {
+            for name in ["a", "c"] { group.serve(name) }
+            group.settle()
+        }
+        #expect(group.places == places)
     }
 
     @Test func `a location that returns in part gets all of its groups back`() throws {

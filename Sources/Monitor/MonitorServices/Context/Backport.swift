@@ -7,7 +7,7 @@ package enum Backport {
     case netsplitCheck, rankConfirmation, newMonitorGrace
     case siteWeightTolerance, primaryUpmapCleanup, charmapAndBlockdiff
     case silentMutes, subscriptionCaps, snapshotScheduleHint
-    case primariesOfOnePool, diskCounters
+    case primariesOfOnePool, diskCounters, gatewayRelocation, idleGatewayTimeout
 
     /// The first version of each branch that has the behavior.
     fileprivate var firstVersions: [[Int]] {
@@ -20,7 +20,7 @@ package enum Backport {
         case .snapshotScheduleHint: [[18, 2, 8], [19, 2, 7]]
         case .siteWeightTolerance, .primaryUpmapCleanup: [[19, 2, 7]]
         case .primariesOfOnePool: [[19, 2, 7], [20, 2, 5]]
-        case .diskCounters: [[20, 2, 5]]
+        case .diskCounters, .gatewayRelocation, .idleGatewayTimeout: [[20, 2, 5]]
         }
     }
 }

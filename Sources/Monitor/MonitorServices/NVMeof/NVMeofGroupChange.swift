@@ -18,6 +18,8 @@ struct NVMeofGroupChange {
     var allowsFailover: Bool
     /// The gateways that became available too recently to get their own ANA groups.
     var delayedFailbacks: Set<String> = []
+    /// Whether ANA groups also return to a location that was never declared lost.
+    var relocatesToAnyLocation = false
     /// Blocklists clients.
     /// - Returns: the epoch of the OSD map with the blocklist entries.
     let blocklist: ([EntityAddress]) -> UInt32
@@ -254,17 +256,19 @@ extension NVMeofGroupChange {
                 returnGroup(to: name)
             }
         }
-        relocate()
+        let locations = CephSet(gateways.values.map(\.administration.location))
+        for location in locations where disasters[location] ?? relocatesToAnyLocation {
+            relocate(to: location)
+        }
     }
 
-    /// Moves ANA groups back to a recovered location, including groups whose own gateways are still down
+    /// Moves ANA groups back to their location, including groups whose own gateways are still down
     /// (`check_relocate_ana_groups`).
-    private mutating func relocate() {
-        guard let location = disasters.first(where: { $0.value })?.key else { return }
+    private mutating func relocate(to location: String) {
         let members = gateways.filter { $0.value.administration.location == location }
         let present = members.filter { $0.value.availability == .available }
         let served = present.reduce(0) { $0 + $1.value.states.count { $0.value == .active } }
-        guard served != members.count else {
+        if disasters.contains(location), served == members.count {
             disasters.removeValue(forKey: location)
             return notifyGateways()
         }

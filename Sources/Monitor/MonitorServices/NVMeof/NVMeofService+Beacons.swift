@@ -145,6 +145,12 @@ extension NVMeofService {
                 watch(beacon) { $0.failbackAfter = time }
             }
             change(gatewayID.group) { $0.gatewayIsAlive(gatewayID.name, osdEpoch: beacon.osdEpoch) }
+        } else if availability == .created, context.has(.idleGatewayTimeout) {
+            watch(beacon) { $0.lastBeacon = context.quorum.time }
+            guard pending.groups[gatewayID.group]?.gateways[gatewayID.name]?.availability != .created else {
+                return
+            }
+            change(gatewayID.group) { $0.gatewayHasNothing(gatewayID.name) }
         } else if leaderStates[gatewayID]?.lastBeacon != nil {
             watch(beacon) { $0.lastBeacon = nil }
             change(gatewayID.group) {

@@ -116,6 +116,7 @@ package final class NVMeofService: ServiceState, PaxosService {
                 EntityAddressVector(addresses), until: now.advanced(by: Duration(seconds: seconds)),
                 with: self)
         }
+        change.relocatesToAnyLocation = context.has(.gatewayRelocation)
         for name in change.gateways.keys {
             guard let time = leaderStates[GatewayID(group: key, name: name)]?.failbackAfter else { continue }
             if environment.monotonicTime < time { change.delayedFailbacks.insert(name) }
