@@ -23,9 +23,9 @@ struct PendingKeyCommands: AuthCommands {
     ]
 
     private func getOrCreatePending(_ call: CommandCall) throws -> RequestOutcome {
-        let kind = try service.keyKind(call)
         var shown = EntityAuth()
         let change = try changePending(call) { auth in
+            let kind = try service.keyKind(call)
             let isNew = auth.pendingKey.isEmpty
             if isNew { auth.pendingKey = service.newKey(kind) }
             shown = EntityAuth(key: auth.key, pendingKey: auth.pendingKey)
@@ -40,7 +40,7 @@ struct PendingKeyCommands: AuthCommands {
     /// - Parameter body: returns whether it changed anything.
     /// - Returns: nil if nothing changed.
     private func changePending(
-        _ call: CommandCall, _ body: (inout EntityAuth) -> Bool
+        _ call: CommandCall, _ body: (inout EntityAuth) throws -> Bool
     ) throws -> RequestOutcome? {
         guard let text = try call.arguments.string("entity"), !text.isEmpty else {
             throw CommandError(.noEntry, "entity  does not exist")
@@ -50,7 +50,7 @@ struct PendingKeyCommands: AuthCommands {
         guard var auth = service.auth(of: name) else {
             throw CommandError(.noEntry, "entity \(name) does not exist")
         }
-        guard body(&auth) else { return nil }
+        guard try body(&auth) else { return nil }
         try service.add(.add(name, auth))
         return .propose(CommandReply())
     }
