@@ -75,6 +75,19 @@ import Testing
         #expect(try host.result(of: ["--list-backups", backups]).text.contains(/\n\d+\t/))
     }
 
+    @Test func `The cleanup command deletes the backups that the options do not keep`() throws {
+        try create()
+        try host.whileRunning {
+            for option in ["hourly", "daily"] { try set("mon_backup_keep_\(option)", to: "0") }
+            try set("mon_backup_keep_last", to: "1")
+            try backUp(1, greeting: "first")
+            try backUp(2, greeting: "second")
+            try #require(try host.monctl("tell", "mon.a", "backup_cleanup").status == 0)
+            try waitUntil("the first backup is deleted") { !exists("meta/1") }
+            #expect(exists("meta/2"))
+        }
+    }
+
     @Test func `A backup that fails is in the cluster's health`() throws {
         try create(engine: "leveldb")
         try host.whileRunning {
