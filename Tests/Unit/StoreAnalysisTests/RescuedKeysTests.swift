@@ -120,8 +120,11 @@ import Testing
         let fsid = try #require(store.newestOSDMap?.fsid)
         var inputs = Rescue.Inputs()
         (inputs.old, inputs.members) = ([store], [("a", nil)])
-        inputs.keyrings = [SourceKeyring(rotated, origin: .configured(isOwn ? fsid : .zero))]
+        inputs.keyrings = [SourceKeyring(rotated, origin: .configured(name, isOwn ? fsid : .zero))]
         #expect((try? Rescue(inputs))?.authKeys.replaced == (isOwn ? [name] : nil))
+        // No client takes its key from another entity's file.
+        inputs.keyrings = [SourceKeyring(rotated, origin: .configured(AuthEntityName(.mon), fsid))]
+        #expect(throws: Rescue.Failure.self) { try Rescue(inputs) }
     }
 
     @Test func `an old monmap admits the secure keys that have replaced its weak ones`() throws {

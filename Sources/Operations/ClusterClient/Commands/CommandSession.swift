@@ -108,7 +108,7 @@ package struct CommandSession: Sendable {
                     if let error = configuration.missingKeyring { throw error }
                     throw ClientError(
                         description:
-                            "cannot connect as \(configuration.name): authentication failed: wrong or unknown key; "
+                            "cannot connect as \(configuration.name): authentication failed: wrong or unknown key, or no monitor capabilities; "
                             + "compare your keyring with 'ceph auth get \(configuration.name)'")
                 case .failure(let error): throw error
                 }

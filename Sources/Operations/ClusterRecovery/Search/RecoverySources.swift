@@ -53,7 +53,10 @@ package struct RecoverySources {
             for file in try Self.keyringFiles(at: path) where !excluded.contains(FileSystem.parent(of: file))
             {
                 readKeyring(
-                    file, named: name(file), origin: isNamed ? .confirmed : Self.origin(ofFound: file))
+                    file, named: name(file),
+                    origin: isNamed
+                        ? .confirmed
+                        : Self.configuredKey(in: file).map { .configured($0.name, $0.fsid) } ?? .found)
             }
         }
         for path in old where !excluded.contains(path) {
@@ -117,12 +120,14 @@ package struct RecoverySources {
         return names?.sorted().filter { $0.hasSuffix("keyring") }.map { "\(path)/\($0)" } ?? [path]
     }
 
-    /// Ceph's programs read `CLUSTER.conf` together with `CLUSTER.NAME.keyring`.
-    private static func origin(ofFound file: String) -> SourceKeyring.Origin {
-        let cluster = file.split(separator: "/").last?.prefix { $0 != "." } ?? ""
-        let bytes = FileSystem.contents(ofRegularFile: "\(FileSystem.parent(of: file))/\(cluster).conf")
-        let fsid = bytes.flatMap { try? ConfigFile(saved: $0) }?.value(of: "fsid", in: ["global"])
-        return fsid.flatMap { CephUUID($0) }.map { .configured($0) } ?? .found
+    /// The key that Ceph's programs take from a file `CLUSTER.NAME.keyring`, for the cluster of `CLUSTER.conf`.
+    private static func configuredKey(in file: String) -> (name: AuthEntityName, fsid: CephUUID)? {
+        guard let (_, cluster, entity) = file.firstMatch(of: /([^\/.]+)\.([^\/]+)\.keyring$/)?.output,
+            let name = AuthEntityName(entity == "mon" ? "mon." : String(entity)),
+            let bytes = FileSystem.contents(ofRegularFile: "\(FileSystem.parent(of: file))/\(cluster).conf"),
+            let fsid = (try? ConfigFile(saved: bytes))?.value(of: "fsid", in: ["global"])
+        else { return nil }
+        return CephUUID(fsid).map { (name, $0) }
     }
 
     private mutating func readKeyring(_ path: String, named name: String, origin: SourceKeyring.Origin) {

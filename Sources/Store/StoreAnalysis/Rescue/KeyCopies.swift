@@ -30,7 +30,7 @@ struct KeyCopies {
                 found[name, default: []].append(
                     Copy(
                         auth: auth, file: keyring.name, isConfirmed: isConfirmed,
-                        isConfigured: keyring.origin == .configured(fsid)))
+                        isConfigured: keyring.origin == .configured(name, fsid)))
             }
         }
         return found.mapValues(KeyCopies.init)

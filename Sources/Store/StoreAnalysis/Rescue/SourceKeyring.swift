@@ -9,8 +9,8 @@ package struct SourceKeyring {
         case confirmed
         /// An OSD's data directory, which names its cluster.
         case osd(cluster: String?)
-        /// The search has found it next to the configuration file of the same cluster name, which has this fsid.
-        case configured(CephUUID)
+        /// The file in which Ceph's programs look for this entity's key, next to a configuration file with this fsid.
+        case configured(AuthEntityName, CephUUID)
         /// The search has found it elsewhere.
         case found
     }
