@@ -7,16 +7,14 @@ import NIOCore
 // Every OSD map equals the one before it with an incremental applied, byte for byte: all daemons build it that
 // way, and compare checksums (OSDMonitor::update_from_paxos).
 
-/// Rebuilds full OSD maps.
+/// The full osdmaps that a store should have.
 enum OSDMapRebuild {
     /// The map that results from applying `change` to `map`, and its bytes; nil if they do not match the
     /// incremental's checksum.
     static func apply(_ change: OSDMap.Incremental, to map: OSDMap) -> (map: OSDMap, bytes: ByteBuffer)? {
-        var next = map
-        do { try next.apply(change) } catch { return nil }
-        let (bytes, crc) = next.encodedWithCRC(features: change.encodeFeatures)
-        guard let crc, crc == change.fullCRC else { return nil }
-        return (next, bytes)
+        guard let next = try? RebuiltOSDMap(from: map, applying: change) else { return nil }
+        let (bytes, isVerified) = next.encoded()
+        return isVerified ? (next.map, bytes) : nil
     }
 
     /// The correct contents of `osdmap/full_EPOCH`, from the map before it and the incremental.

@@ -37,20 +37,23 @@ package struct MapVersions {
     }
 
     package func osdMap(_ epoch: UInt64) throws -> OSDMap {
-        try rebuilt(
-            StorePrefix.osdMap, epoch, empty: OSDMap(),
-            apply: { map, epoch in
-                try map.apply(
-                    try OSDMap.Incremental.decode(from: try reader.value(of: StorePrefix.osdMap, epoch)))
-            })
+        try rebuilt(StorePrefix.osdMap, epoch, empty: OSDMap()) { earlier, epochs in
+            try RebuiltOSDMap(from: earlier, epochs: epochs) { try change(StorePrefix.osdMap, $0) }.map
+        }
     }
 
     package func auth(_ version: UInt64) throws -> AuthFull {
-        try rebuilt(
-            StorePrefix.auth, version, empty: AuthFull(),
-            apply: { full, version in
-                try full.apply(try AuthVersion.decode(from: try reader.value(of: StorePrefix.auth, version)))
-            })
+        try rebuilt(StorePrefix.auth, version, empty: AuthFull()) { earlier, versions in
+            try versions.reduce(into: earlier) { try $0.apply(change(StorePrefix.auth, $1) as AuthVersion) }
+        }
+    }
+
+    private func change<Change: CephRecord>(_ service: String, _ version: UInt64) throws -> Change {
+        do {
+            return try Change.decode(from: reader.value(of: service, version))
+        } catch {
+            throw MapVersionError("version \(version): \(error)")
+        }
     }
 
     /// The stored full map of a version, if it can be read.
@@ -59,7 +62,7 @@ package struct MapVersions {
     }
 
     private func rebuilt<Map: CephRecord>(
-        _ service: String, _ version: UInt64, empty: Map, apply: (inout Map, UInt64) throws -> Void
+        _ service: String, _ version: UInt64, empty: Map, apply: (Map, Range<UInt64>) throws -> Map
     ) throws -> Map {
         let versions = try reader.storedVersions(of: service)
         let stored = Set(versions)
@@ -74,19 +77,15 @@ package struct MapVersions {
             start -= 1
             map = start == 0 ? empty : full(service, start)
         }
-        guard var map else {
+        guard let map else {
             throw MapVersionError(
                 "cannot rebuild \(service) \(version): the store has no full map of it, and no earlier full map "
                     + "with all incrementals since")
         }
-        while start < version {
-            start += 1
-            do {
-                try apply(&map, start)
-            } catch {
-                throw MapVersionError("cannot rebuild \(service) \(version): version \(start): \(error)")
-            }
+        do {
+            return try apply(map, (start + 1)..<(version + 1))
+        } catch {
+            throw MapVersionError("cannot rebuild \(service) \(version): \(error)")
         }
-        return map
     }
 }

@@ -143,9 +143,7 @@ struct OSDMapSource {
             throw Rescue.Failure(
                 description: "osdmap e\(epoch) of \(source.name) is corrupt; run 'check' on that store")
         }
-        var map = try OSDMap.decode(from: previous)
-        try map.apply(change)
-        return map.encodedWithCRC(features: change.encodeFeatures).bytes
+        return try RebuiltOSDMap(from: OSDMap.decode(from: previous), applying: change).encoded().bytes
     }
 }
 

@@ -40,16 +40,15 @@ final class StoredOSDMaps: OSDMapComponent {
             let start = manifest?.closestPinned(upTo: version),
             let bytes = try service.value(service.fullKey(start))
         else { return nil }
-        var map = try CephDecoder.decode(OSDMap.self, from: bytes, named: "osdmap/\(service.fullKey(start))")
-        var features = map.encodingFeatures
-        for epoch in (start + 1)..<(version + 1) {
-            guard let bytes = try service.value(epoch) else { return nil }
-            let incremental = try CephDecoder.decode(
-                OSDMap.Incremental.self, from: bytes, named: "osdmap/\(epoch)")
-            try map.apply(incremental)
-            if !incremental.encodeFeatures.isEmpty { features = incremental.encodeFeatures }
+        let pinned = try CephDecoder.decode(
+            OSDMap.self, from: bytes, named: "osdmap/\(service.fullKey(start))")
+        let epochs = (start + 1)..<(version + 1)
+        guard try epochs.allSatisfy({ try service.value($0) != nil }) else { return nil }
+        let rebuilt = try RebuiltOSDMap(from: pinned, epochs: epochs) { epoch in
+            try CephDecoder.decode(
+                OSDMap.Incremental.self, from: service.value(epoch) ?? ByteBuffer(), named: "osdmap/\(epoch)")
         }
-        return map.encodedWithCRC(features: features).bytes
+        return rebuilt.encoded().bytes
     }
 
     func trimTarget() throws -> UInt64 {
