@@ -142,7 +142,7 @@ import Testing
 
     @Test func `the epochs from before a change of sides are left out`() throws {
         let maps = try collected(without: ["20"], stray: strayWithSnapshot())
-        #expect(maps.changesOfSide == [UInt64(newest.epoch)])
+        #expect(try !newest.continues(strayWithSnapshot(), stored: maps.value(of:)))
         #expect(OSDMapSource([maps])?.first == UInt64(newest.epoch))
     }
 

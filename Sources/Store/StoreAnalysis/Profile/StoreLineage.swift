@@ -127,22 +127,20 @@ package final class StoreLineage {
 
     /// Whether readable records show that the stores have run apart.
     private func conflicts(with other: StoreLineage) -> Bool {
-        Self.services.contains { differs(from: other, $0, min(newest($0), other.newest($0))) }
-            || hasOtherPools(than: other) || hasRecordFromBefore(other)
+        // The osdmaps that a recovery takes from OSDs may have another encoding, so their bytes are not compared.
+        let others = Self.services.filter { $0 != StorePrefix.osdMap }
+        return others.contains { differs(from: other, $0, min(newest($0), other.newest($0))) }
+            || contradictsOSDMap(of: other) || hasRecordFromBefore(other)
     }
 
     private func differs(from other: StoreLineage, _ service: String, _ version: UInt64) -> Bool {
-        // The maps that a recovery takes from OSDs may have another encoding.
-        if service == StorePrefix.osdMap {
-            return Set([osdMapTime(version), other.osdMapTime(version)].compactMap(\.self)).count > 1
-        }
         let key = StoreKey(service, "\(version)")
         return Set([source.value(of: key), other.source.value(of: key)].compactMap(\.self)).count > 1
     }
 
-    private func hasOtherPools(than other: StoreLineage) -> Bool {
-        guard let own = profile.osdMap, let theirs = other.profile.osdMap else { return false }
-        return theirs.pools.contains { (own.pools[$0] ?? $1).createTime != $1.createTime }
+    private func contradictsOSDMap(of other: StoreLineage) -> Bool {
+        guard let own = source.newestOSDMap, let theirs = other.source.newestOSDMap else { return false }
+        return theirs.epoch <= own.epoch && !own.continues(theirs, stored: source.value(of:))
     }
 
     // MARK: Times

@@ -2,6 +2,7 @@ import CephEncoding
 import CephPlacement
 import CephTypes
 import MonitorStore
+import NIOCore
 
 /// The newest map that an OSD has.
 package struct SeenMap: Sendable {
@@ -25,14 +26,6 @@ extension StoreSource {
         let names = RescuedAuth.newest(in: self)?.state.keys.secrets.keys ?? []
         return names.compactMap { $0.type == .osd ? Int32($0.id) : nil }
     }
-
-    /// The epochs at which the OSD that these maps were collected from has changed sides.
-    func findChangesOfSide() -> [UInt64] {
-        guard isCollected else { return [] }
-        let epochs = Set(keys(of: StorePrefix.osdMap).compactMap(fullNumber)).subtracting(
-            versions(of: StorePrefix.osdMap))
-        return epochs.filter { epoch in OSDMap.goesBackwards(at: epoch) { OSDMapSource.fullMap($0, self) } }
-    }
 }
 
 extension OSDMap {
@@ -45,35 +38,36 @@ extension OSDMap {
         exists(osd) && other.exists(osd) && osdUUIDs[Int(osd)] != other.osdUUIDs[Int(osd)]
     }
 
-    /// Whether `seen` is this map or one of its predecessors.
-    /// - Parameter stored: returns the predecessor with a given epoch.
-    func continues(_ seen: OSDMap, stored: (UInt64) -> OSDMap?) -> Bool {
-        if seen.epoch == epoch { return seen.modified == modified }
-        guard seen.epoch < epoch else { return false }
-        if let same = stored(UInt64(seen.epoch)) { return same.modified == seen.modified }
-        return mayDescend(from: seen)
+    /// Whether `earlier` may be this map or one of its predecessors. This decides how two histories relate, for stores and
+    /// OSDs alike. Only a contradiction counts: a trimmed or lost epoch is none.
+    /// - Parameter stored: reads the store that has this map.
+    func continues(_ earlier: OSDMap, stored: (StoreKey) -> ByteBuffer?) -> Bool {
+        guard earlier.epoch < epoch else { return isSame(as: earlier) }
+        func full(_ epoch: UInt64) -> OSDMap? {
+            let map = stored(.full(StorePrefix.osdMap, epoch)).flatMap { try? OSDMap.decode(from: $0) }
+            return map?.verifiedCRC == false ? nil : map
+        }
+        func incremental(_ epoch: UInt64) -> ByteBuffer? { stored(StoreKey(StorePrefix.osdMap, "\(epoch)")) }
+        let start = UInt64(earlier.epoch)
+        // A pruned epoch has only its incremental.
+        let time =
+            full(start)?.modified
+            ?? incremental(start).flatMap { try? Incremental.decode(from: $0) }?.modified
+        guard let time else { return mayDescend(from: earlier) }
+        guard time == earlier.modified else { return false }
+        // An OSD that changes sides keeps its earlier maps. It cannot apply the other side's next incremental, and stores only
+        // the full map. A missing incremental alone proves nothing: an OSD also gets full maps when it boots, and in upgrades.
+        for next in (start + 1)...UInt64(epoch) where incremental(next) == nil {
+            guard let map = full(next), let previous = full(next - 1) else {
+                return mayDescend(from: earlier)
+            }
+            guard map.mayDescend(from: previous) else { return false }
+        }
+        return true
     }
 
-    /// Whether `seen` is this map or one of its predecessors.
     /// - Parameter store: the store that has this map.
-    package func continues(_ seen: OSDMap, in store: any KeyValueReader) -> Bool {
-        func stored(_ epoch: UInt64) -> OSDMap? {
-            try? store.value(of: .full(StorePrefix.osdMap, epoch)).map { try OSDMap.decode(from: $0) }
-        }
-        guard continues(seen, stored: stored) else { return false }
-        guard stored(UInt64(seen.epoch)) != nil else { return true }
-        return !(seen.epoch..<epoch).lazy.map { UInt64($0) + 1 }.contains { next in
-            (try? store.value(of: StoreKey(StorePrefix.osdMap, "\(next)"))) == nil
-                && Self.goesBackwards(at: next, stored)
-        }
-    }
-
-    /// Whether an epoch that has no incremental contradicts the one before it.
-    ///
-    /// An OSD that changes sides keeps its earlier maps. It cannot apply the other side's next incremental, and stores only the
-    /// full map. A missing incremental alone proves nothing: an OSD also gets full maps when it boots, and in upgrades.
-    fileprivate static func goesBackwards(at epoch: UInt64, _ stored: (UInt64) -> OSDMap?) -> Bool {
-        guard let map = stored(epoch), let previous = stored(epoch &- 1) else { return false }
-        return !map.mayDescend(from: previous)
+    package func continues(_ earlier: OSDMap, in store: any KeyValueReader) -> Bool {
+        continues(earlier) { try? store.value(of: $0) }
     }
 }

@@ -102,11 +102,17 @@ struct OSDMapSource {
             : source.value(of: StoreKey(StorePrefix.osdMap, "\(epoch)")) != nil
     }
 
+    private func source(of epoch: UInt32) -> StoreSource? {
+        let index = Int(last) - Int(epoch)
+        return epochs.indices.contains(index) ? epochs[index].source : nil
+    }
+
     /// The map of an earlier epoch; nil if no store has it as a full map.
-    func map(_ epoch: UInt32) -> OSDMap? {
-        guard let newest = epochs.first?.epoch, UInt64(epoch) <= newest else { return nil }
-        let index = Int(newest - UInt64(epoch))
-        return epochs.indices.contains(index) ? Self.fullMap(UInt64(epoch), epochs[index].source) : nil
+    func map(_ epoch: UInt32) -> OSDMap? { source(of: epoch).flatMap { Self.fullMap(UInt64(epoch), $0) } }
+
+    /// Whether nothing shows that a map belongs to another history.
+    func mayInclude(_ other: OSDMap) -> Bool {
+        map.continues(other) { source(of: other.epoch)?.value(of: $0) }
     }
 
     /// Writes every epoch, also those without an incremental. An OSD that skips epochs does not learn that other OSDs have

@@ -22,11 +22,8 @@ package struct RecoverySide {
             guard theirs.epoch <= map.epoch else { return other.agrees(with: self) }
             let earlier = UInt64(theirs.epoch)
             let stores = holders.filter { $0.value(of: .full(StorePrefix.osdMap, earlier)) != nil }
-            let unbroken = stores.filter { !$0.changesOfSide.contains { $0 > earlier && $0 <= map.epoch } }
-            guard stores.isEmpty || !unbroken.isEmpty else { return false }
-            return map.continues(theirs) { epoch in
-                unbroken.lazy.compactMap { OSDMapSource.fullMap(epoch, $0) }.first
-            }
+            guard !stores.isEmpty else { return map.continues(theirs) { holders.first?.value(of: $0) } }
+            return stores.contains { map.continues(theirs, stored: $0.value(of:)) }
         }
     }
 

@@ -9,9 +9,9 @@ extension Rescue.Inputs {
         (leftOut + (borrowsOSDMap ? old : [])).compactMap(\.newestOSDMap) + otherOSDs.map(\.map)
     }
 
-    /// Whether a source on another side has an osdmap that is not one of `maps`.
+    /// Whether a source on another side has an osdmap that contradicts `maps`, or that is ahead of them.
     func isSplit(from maps: OSDMapSource) -> Bool {
-        !otherOSDs.isEmpty || rivalMaps.contains { !$0.isSame(as: maps.map($0.epoch)) }
+        !otherOSDs.isEmpty || !rivalMaps.allSatisfy(maps.mayInclude)
     }
 
     /// Whether an OSD of `map` shares its number with another OSD, so that a key or a data directory may belong to either.

@@ -16,7 +16,6 @@ package final class StoreSource {
     package private(set) var isCollected = false
     /// The newest osdmap that is intact.
     private(set) lazy var newestOSDMap = OSDMapSource.findNewestMap(in: self)
-    private(set) lazy var changesOfSide = findChangesOfSide()
     let reader: any KeyValueReader
     /// The readable keys, in database order.
     private var keysByPrefix: [String: [String]] = [:]
