@@ -34,6 +34,9 @@ package struct RescuePlan {
         (self.sources, self.rescue) = (sources, rescue)
     }
 
+    /// Whether OSDs may delete pools that nobody has removed. An old osdmap may not even know the OSDs that were not read.
+    package var mayLosePools: Bool { rescue.mayLosePools || sources.isBlindToOSDs }
+
     /// Returns the new monitors, with the addresses that the operator has given.
     package static func parse(_ members: [String], dataDirectory: String) -> [(
         name: String, address: String?

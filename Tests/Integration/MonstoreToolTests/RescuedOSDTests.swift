@@ -135,6 +135,19 @@ import Testing
         #expect(result.text.contains("cannot read the maps of osd.0"), "\(result.text)")
     }
 
+    @Test func `recover continues if the only local OSD is dead, but not by default`() throws {
+        let osd = try makeOSD(0, epoch: 20, in: "host/var/lib/ceph/osd")
+        try FileManager.default.removeItem(atPath: "\(osd)/maps")
+        let new = "\(directory.path)/ceph-a"
+        let words = [
+            "recover", old, "--root", "\(directory.path)/host", "--into", new, "--yes", "--no-start",
+        ]
+        #expect(try staged.run(words).errorText.contains("--without-newer-maps"))
+        let result = try staged.run(words + ["--without-newer-maps"])
+        #expect(result.text.contains("cannot read the maps of osd.0"), "\(result.text)\(result.errorText)")
+        #expect(try epoch(new) == "20")
+    }
+
     @Test func `recover finds a host's store and OSDs, and undo restores the old store`() throws {
         let root = "\(directory.path)/host/var/lib/ceph"
         try FileManager.default.createDirectory(atPath: "\(root)/mon", withIntermediateDirectories: true)

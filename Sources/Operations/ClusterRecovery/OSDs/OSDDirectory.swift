@@ -73,8 +73,8 @@ struct OSDDirectory {
             ? "ceph-objectstore-tool is not installed. Install it (package ceph-osd on Debian and Ubuntu). Or run this where "
                 + "it is installed, such as in a Rook debug pod, and pass DIR: "
                 + "ceph-objectstore-tool --no-mon-config --data-path \(path) --op update-mon-db --mon-store-path DIR"
-            : "ceph-objectstore-tool failed with status \(status). If the OSD is running, stop it; if its disk has failed, "
-                + "continue without it"
+            : "ceph-objectstore-tool failed with status \(status). If the OSD is running, stop it; if its disk is encrypted, "
+                + "unlock it; if its disk has failed, continue without it"
         throw RecoveryError(.unavailable, "cannot read the maps of osd.\(number) in \(path): \(cause)")
     }
 

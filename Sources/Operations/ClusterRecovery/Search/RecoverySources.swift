@@ -14,6 +14,8 @@ package struct RecoverySources {
     package private(set) var inputs = Rescue.Inputs()
     /// Problems with single inputs, which did not stop the recovery.
     package private(set) var warnings: [String] = []
+    /// Whether there are OSDs, and none of them could be read.
+    private(set) var isBlindToOSDs = false
     /// Holds the extracted maps and the salvaged copies that `inputs` reads from.
     private let opener: SourceOpener
     /// For the name of each store, the data directories of the daemons that it comes from.
@@ -91,11 +93,12 @@ package struct RecoverySources {
         }
     }
 
-    /// Fails only if no OSD can be read.
+    /// Fails only if no OSD can be read, and no other source can have an osdmap.
     private mutating func extractMaps(of osds: [OSDDirectory]) throws {
         let collected = try CollectedMaps(
             of: osds, in: opener.scratch.newPath(), report: opener.context.report)
-        if collected.stores.isEmpty, let failure = collected.failures.first { throw failure }
+        isBlindToOSDs = collected.stores.isEmpty && inputs.maps.isEmpty
+        if isBlindToOSDs, inputs.old.isEmpty, let failure = collected.failures.first { throw failure }
         warnings += collected.failures.map(\.description)
         for (store, osds) in collected.stores.sorted(by: { $0.key < $1.key }) {
             let name =

@@ -96,7 +96,7 @@ struct Recover: ParsableCommand {
             plan = try showPlan(of: recovery)
         }
         guard !dryRun else { return Terminal.print("nothing changed (--dry-run)") }
-        try confirm(plan.contents.rescue)
+        try confirm(plan.contents)
         try apply(plan, of: recovery)
         showNextSteps(plan)
     }
@@ -161,12 +161,12 @@ struct Recover: ParsableCommand {
         return plan
     }
 
-    private func confirm(_ rescue: Rescue) throws {
+    private func confirm(_ plan: RescuePlan) throws {
         func cancelled(_ cause: String) -> ToolError {
             ToolError(status: 1, description: "nothing written: \(cause)")
         }
         if yes {
-            guard rescue.mayLosePools, !withoutNewerMaps else { return }
+            guard plan.mayLosePools, !withoutNewerMaps else { return }
             throw cancelled(
                 "OSDs whose maps are missing may have newer pools, which would be lost; include those OSDs with --hosts or "
                     + "'gather', or pass --without-newer-maps to accept the loss")

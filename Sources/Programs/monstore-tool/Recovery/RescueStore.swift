@@ -78,7 +78,7 @@ struct RescueStore: ParsableCommand {
             return try output.finish()
         }
         try output.flush()
-        if rescue.mayLosePools, !yes {
+        if plan.mayLosePools, !yes {
             switch Confirmation.ask("Continue without the missing OSDs' maps?") {
             // A script continues: the store goes into an empty directory, and no monitor is started on it.
             case .given, .notAsked: break
