@@ -5,27 +5,9 @@ import Testing
 /// `monctl backup` with Ceph's monitor, as an operator runs it.
 @Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct BackupTests {
-    /// Runs a script in the cluster's directory, and requires that it succeeds.
-    @discardableResult
-    private func run(
-        _ script: String, on cluster: OwnCluster, sourceLocation: SourceLocation = #_sourceLocation
-    )
-        throws -> String
-    {
-        let programs = URL(fileURLWithPath: Program.built("monctl")).deletingLastPathComponent().path
-        defer { withExtendedLifetime(cluster) {} }
-        let result = try Program.run(
-            "bash", ["-exo", "pipefail", "-c", "cd \"$0\"\n\(script)", cluster.directory.path],
-            environment: ["PATH": "\(programs):/usr/bin:/bin", "CEPH_CONF": cluster.configuration], limit: 300
-        )
-        try #require(
-            result.status == 0, "\(result.text)\n\(result.errorText)", sourceLocation: sourceLocation)
-        return result.text
-    }
-
     @Test func `A key is restored from the backup file five runs after its deletion`() throws {
         let provider = try SyncProvider(options: "")
-        try run(
+        try provider.cluster.shell(
             """
             echo 'correct horse' > passphrase
             backup() { monctl backup --to backup --archive-key passphrase --quiet; }
@@ -40,12 +22,12 @@ struct BackupTests {
             tool undelete auth client.nova --from backup | grep 'auth import'
             tool undelete auth client.nova --run --yes
             monctl auth get-or-create client.nova | cmp before
-            """, on: provider.cluster)
+            """)
     }
 
     @Test func `A search restores no revoked key, and a snapshot without a quorum shows none`() throws {
         let provider = try SyncProvider(options: "")
-        try run(
+        try provider.cluster.shell(
             """
             monctl auth get-or-create client.nova mon 'allow *'; monctl backup --to backup
             monctl auth rm client.nova; monctl auth get-or-create client.nova mon 'allow r'; monctl backup --to backup
@@ -56,21 +38,20 @@ struct BackupTests {
             monctl config rm osd osd_max_backfills; monctl backup --to backup
             monctl config set osd debug_ms 0; monctl backup --to backup
             monstore-tool backup undelete config osd | grep 'config set osd osd_max_backfills'
-            """, on: provider.cluster)
+            """)
         let cluster = try OwnCluster(["a", "b"])
         try cluster.waitForQuorum()
         cluster.stop("b")
         Thread.sleep(forTimeInterval: 17)
-        try run(
-            "monctl backup --to backup; monstore-tool backup ask status -f json | jq -e .unobserved",
-            on: cluster)
+        try cluster.shell(
+            "monctl backup --to backup; monstore-tool backup ask status -f json | jq -e .unobserved")
     }
 
     @Test func `A corrupt newest snapshot deletes nothing for undelete, and recover adds the one before it`()
         throws
     {
         let provider = try SyncProvider(options: "")
-        try run(
+        try provider.cluster.shell(
             """
             for value in old new; do monctl config-key set secret $value; monctl backup --to backup; done
             printf 'corrupt' | dd of=backup bs=1 seek=$(($(stat -c %s backup) / 2)) conv=notrunc
@@ -79,12 +60,12 @@ struct BackupTests {
             mkdir root
             monstore-tool recover backup --root root --into root/ceph-a --dry-run > plan 2>&1
             grep -E 'backup.[0-9-]+T[0-9]+Z' plan
-            """, on: provider.cluster)
+            """)
     }
 
     @Test func `A link is followed, and a pipe gets a snapshot and nothing else`() throws {
         let provider = try SyncProvider(options: "")
-        try run(
+        try provider.cluster.shell(
             """
             mkdir disk; ln -s disk/backup link
             monctl backup --to link; monctl config-key set later yes
@@ -97,7 +78,7 @@ struct BackupTests {
                 monstore-tool $file ask config-key get later 2> notes | grep yes
                 if grep corrupt notes; then exit 1; fi
             done
-            """, on: provider.cluster)
+            """)
     }
 
     @Test func `A monitor that has fallen out of the quorum does not provide the backup`() throws {
@@ -110,12 +91,12 @@ struct BackupTests {
         // Without a common mode, mon.a cannot reach the others, but a backup reaches all three.
         try cluster.start("a", "--ms-mon-cluster-mode=secure")
         try cluster.waitForQuorum(of: ["b", "c"])
-        try run("monctl config-key set later yes", on: cluster)
+        try cluster.shell("monctl config-key set later yes")
         Thread.sleep(until: stopped + 17)
-        try run(
+        try cluster.shell(
             """
             monctl backup --to backup --allow-unencrypted 2>&1 | grep 'outdated store'
             monstore-tool backup ask config-key get later | grep yes
-            """, on: cluster)
+            """)
     }
 }

@@ -162,6 +162,25 @@ import Testing
         #expect(rescue.keptOutOSDs == [])
     }
 
+    @Test(arguments: [([], 1), ([0], 2)] as [([Int32], Int32)])
+    func `no rank is created over the metadata of a restored file system`(ranks: [Int32], wanted: Int32)
+        throws
+    {
+        var filesystem = Filesystem()
+        filesystem.mdsMap.enabled = true
+        filesystem.mdsMap.metadataPool = try #require(newest.pools.keys.first)
+        filesystem.mdsMap.ranks = CephSet(ranks)
+        filesystem.mdsMap.maxMDS = wanted
+        var fsMap = FSMap()
+        fsMap.filesystems[filesystem.fscid] = filesystem
+        let rescued = try RescuedFilesystems(fsMap, known: newest, rescue(osds: []).osdMaps)
+        let map = try #require(rescued.map.filesystems.values.first).mdsMap
+        #expect(map.ranks == [0])
+        #expect(map.maxMDS == 1)
+        #expect(map.flags.contains(.notJoinable))
+        #expect(rescued.losses.first?.commands == ["ceph fs set cephfs joinable true"])
+    }
+
     @Test mutating func `a file system does not get another history's pool with the same id`() throws {
         var filesystem = Filesystem()
         filesystem.fscid = 1

@@ -1,3 +1,4 @@
+import ByteText
 import CephCluster
 import CephEncoding
 import CephPlacement
@@ -15,6 +16,7 @@ struct RescuedFilesystems {
         for filesystem in old.filesystems.values where filesystem.mdsMap.enabled {
             dropDeletedPools(of: filesystem, known: known)
         }
+        for id in map.filesystems.keys { protectMetadata(of: id) }
         // An MDS would wait for a higher epoch, which another history may have reached.
         let epoch = osdMap.epoch
         for (id, filesystem) in map.filesystems where filesystem.mdsMap.lastFailureOSDEpoch > epoch {
@@ -53,6 +55,46 @@ struct RescuedFilesystems {
                     what: "data pool \(pool) of file system '\(old.fsName)'",
                     meaning: "it is left out, because the newest osdmap lacks it"))
         }
+    }
+
+    /// An MDS that creates a rank overwrites its journal and tables, and with rank 0 the root directory. The lost monitors may
+    /// have created any rank that the old FSMap still waits for.
+    private mutating func protectMetadata(of id: Int32) {
+        guard let old = map.filesystems[id]?.mdsMap, old.enabled else { return }
+        for (gid, info) in old.info where info.state == .creating {
+            map.erase(gid, blocklistEpoch: old.lastFailureOSDEpoch)
+        }
+        guard var new = map.filesystems[id]?.mdsMap,
+            let rank = (0..<max(new.maxMDS, 1)).first(where: {
+                !new.ranks.contains($0) && !new.stopped.contains($0)
+            })
+        else { return }
+        // This is the state that `fs new --recover` gives rank 0.
+        if rank == 0 {
+            new.ranks.insert(0)
+            new.failed.insert(0)
+        }
+        new.flags.insert(.notJoinable)
+        new.maxMDS = min(new.maxMDS, max(rank, 1))
+        map.filesystems[id]?.mdsMap = new
+        losses.append(loss(ofRank: rank, in: new))
+    }
+
+    private func loss(ofRank rank: Int32, in filesystem: MDSMap) -> RescueLoss {
+        let metadata = name(filesystem.metadataPool)
+        let journal =
+            "rados -p \(Escape.shellWord(metadata)) stat \(String(0x200 + Int(rank), radix: 16)).00000000"
+        let step =
+            rank == 0
+            ? "If `\(journal)` finds no journal, the file system was never used: remove it with `ceph fs rm`, and create it again. "
+                + "Otherwise run this command. "
+                + LostFilesystems.rankWarning(filesystem.fsName, metadata: metadata)
+            : "max_mds is now \(rank). If `\(journal)` finds a journal, follow Ceph's 'CephFS disaster recovery'. Otherwise run this command"
+        return RescueLoss(
+            what: "rank \(rank) of file system '\(filesystem.fsName)'",
+            meaning:
+                "the old FSMap lacks that rank, and an MDS would create it over any existing metadata, so no MDS may join yet. \(step)",
+            commands: lines([["fs", "set", filesystem.fsName, "joinable", "true"]]))
     }
 
     private func loss(of filesystem: String, known: OSDMap) -> RescueLoss? {
