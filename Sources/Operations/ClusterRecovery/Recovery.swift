@@ -54,6 +54,8 @@ package final class Recovery {
     private var found: HostSearch
     /// The paths that the operator has named.
     private var given: [String] = []
+    /// The names of the sources that the operator has included after they were offered.
+    package private(set) var includedSources: [String] = []
     private var remote: RemoteHosts
     package private(set) var searchedHosts: [String] = []
 
@@ -69,6 +71,7 @@ package final class Recovery {
         opener = SourceOpener(context, scratch: scratch)
         target = RecoveryTarget(path: try Self.newestMonitor(of: directories, opener))
         found.keepCluster(of: target.path)
+        found.setStoresAside()
         self.found = found
         remote = RemoteHosts(scratch, report: context.report)
     }
@@ -99,15 +102,26 @@ package final class Recovery {
     }
 
     /// Adds the given files and hosts to the sources, and verifies that the local daemons are stopped.
-    /// - Parameter paths: bundles from ``HostBundle``, backups, archives, keyrings and directories.
+    /// - Parameter paths: bundles from ``HostBundle``, backups, archives, keyrings, directories, and names of ``unreadSources``.
     package func collect(from paths: [String], hosts: [String]) throws {
-        given += paths
-        for path in paths { found.add(try search(path)) }
-        // A data directory outside the standard locations has not been found.
+        // HOST:/PATH is known only once that host or its bundle has been read.
+        let elsewhere = paths.filter { $0.contains(":/") && !FileSystem.exists($0) }
+        for path in paths where !elsewhere.contains(path) { try add(path) }
         if target.hasStore { found.add(HostSearch(given: target.path)) }
         try requireStoppedMonitor()
         if !settings.allowsRunningOSDs { try found.requireStoppedOSDs(deployment) }
         try search(hosts: hosts)
+        for name in elsewhere { try add(found.seen.first { remote.displayName(of: $0) == name } ?? name) }
+    }
+
+    /// The stores, backups and archives that were seen, and that no plan reads.
+    package var unreadSources: [UnreadSource] {
+        UnreadSource.all(in: found, kept: target.earlierStores, context, name: remote.displayName)
+    }
+
+    package func include(_ source: UnreadSource) {
+        includedSources.append(source.name)
+        found.add(HostSearch(given: source.path))
     }
 
     /// Adds the sources on other hosts, over ssh.
@@ -120,10 +134,11 @@ package final class Recovery {
         }
     }
 
-    private func search(_ path: String) throws -> HostSearch {
+    private func add(_ path: String) throws {
+        given.append(path)
         let isBundle = RemoteHosts.isTarFile(path)
         let more = HostSearch(given: isBundle ? try remote.unpack(path, from: path) : path)
-        guard more.isEmpty else { return more }
+        guard more.isEmpty else { return found.add(more) }
         throw RecoveryError(
             .noInput,
             "cannot use \(path): found no monitor store, backup, archive, OSD or keyring there; check the path"
@@ -144,11 +159,9 @@ package final class Recovery {
     /// Reads all sources that were collected so far, and plans the new store.
     /// - Throws: ``UnchosenSides`` if the operator must choose.
     package func makePlan() throws -> Plan {
-        let monitors = found.monitors + (found.monitors.contains(target.path) ? [] : [target.path])
-        let stores = found.stores + monitors.flatMap { RecoveryTarget(path: $0).earlierStores }
         let sources = try RecoverySources(
-            osdMaps: found.osds.map(\.path), old: stores,
-            found: Set(stores + found.keyrings).subtracting(given),
+            osdMaps: found.osds.map(\.path), old: found.stores,
+            found: Set(found.stores + found.keyrings).subtracting(given),
             keyrings: found.keyrings, side: settings.side, opener: opener, name: remote.displayName)
         let contents = try RescuePlan(sources, members: settings.members, dataDirectory: target.path)
         try requireHostsCluster(contents.rescue.osdMap.fsid, from: sources)

@@ -100,7 +100,8 @@ import Testing
         #expect(try String(contentsOfFile: "\(directory.path)/calls", encoding: .utf8) == "fsid\n")
     }
 
-    @Test func `recover and gather find the archive of the systemd unit, and cephadm gets a manager first`()
+    @Test
+    func `recover uses the archive in a file of gather once it is named, and cephadm gets a manager first`()
         throws
     {
         let root = "\(directory.path)/host"
@@ -110,9 +111,12 @@ import Testing
         #expect(
             try Program.run("tar", ["-tf", "\(directory.path)/host.tar"]).text.contains(
                 "ceph-archive/archive"))
-        let result = try Tool.run(
-            "recover", "--root", root, "--into", "\(directory.path)/mon.a", "--yes", "--without-newer-maps",
-            "--for", "cephadm")
+        let stopped = try Tool.run(
+            "recover", "\(directory.path)/host.tar", "--root", "\(directory.path)/nowhere", "--into",
+            "\(directory.path)/mon.a", "--yes",
+            "--without-newer-maps", "--for", "cephadm")
+        let command = try #require(stopped.text.firstMatch(of: /to include it: (.*host.tar:.*)/)).1
+        let result = try Program.run("sh", ["-c", String(command)])
         #expect(
             result.status == 0 && result.text.contains("ceph-archive"), "\(result.text) \(result.errorText)")
         let start = try #require(result.text.range(of: "to start managers and OSDs"))

@@ -68,9 +68,9 @@ import Testing
         let other = try directory.copy(
             of: "\(Fixtures.directory)/stores/small-reef", as: "var/backups/other site")
         let clusters = try [store, other].map { try Tool.run($0, "ask", "fsid").text }
-        let stopped = try recover("--yes")
+        let stopped = try recover(other, "--yes")
         #expect(stopped.status == 1 && stopped.errorText.contains("several clusters"), "\(stopped.errorText)")
-        #expect(try recover("--yes", "--side", "neither").status == 1)
+        #expect(try recover(other, "--yes", "--side", "neither").status == 1)
         var recovered: [String] = []
         for command in commands(in: stopped) {
             let result = try Program.run("sh", ["-c", command])
@@ -86,13 +86,13 @@ import Testing
         let other = try directory.copy(of: "\(Fixtures.directory)/stores/small-reef", as: "var/backups/other")
         let keyring = "\(root)/other.keyring"
         try Tool.run(other, "ask", "auth", "get", "client.admin").output.write(to: URL(filePath: keyring))
-        let plan = try recover(keyring, "--side", store, "--dry-run")
+        let plan = try recover(keyring, other, "--side", store, "--dry-run")
         #expect(plan.status == 0 && !plan.text.contains("keys of client.admin"), "\(plan.text)")
     }
 
     @Test func `The commands of a dry run ask before they write`() throws {
-        _ = try directory.copy(of: "\(Fixtures.directory)/stores/small-reef", as: "var/backups/other")
-        let command = try #require(commands(in: recover("--dry-run", "--yes")).first)
+        let other = try directory.copy(of: "\(Fixtures.directory)/stores/small-reef", as: "var/backups/other")
+        let command = try #require(commands(in: recover(other, "--dry-run", "--yes")).first)
         #expect(try Program.run("sh", ["-c", command]).errorText.contains("pass --yes"))
     }
 
@@ -122,20 +122,37 @@ import Testing
         #expect(try Tool.run(store, "check").status == 0)
     }
 
-    @Test func `A corrupt backup does not stop the recovery from an intact store`() throws {
-        var bytes = try Data(contentsOf: URL(filePath: GuideTests().backup(in: directory)))
-        bytes[bytes.count / 3] ^= 1
-        try bytes.write(to: URL(filePath: "\(root)/var/backups/monitors"))
-        let result = try recover("--dry-run")
-        #expect(result.status == 0, "\(result.errorText)")
-        #expect(result.text.contains("leaves out \(root)/var/backups/monitors"))
+    @Test func `Other stores, and the one that a recovery has kept, are only listed`() throws {
+        let other = try directory.copy(of: "\(Fixtures.directory)/stores/small-reef", as: "var/backups/other")
+        try #require(try recover("--yes").status == 0)
+        let second = try recover("--yes")
+        #expect(second.status == 0, "\(second.errorText)")
+        #expect(
+            second.text.matches(of: /not read: (.*)/).map { String($0.1) } == [
+                other, "\(store)/store.db.before-recovery-1",
+            ])
+    }
+
+    @Test
+    func
+        `A script cannot overlook a backup that is newer than the stores, and the printed command includes it`()
+        throws
+    {
+        let backup = "\(root)/var/backups/monitors"
+        try FileManager.default.copyItem(atPath: GuideTests().backup(in: directory), toPath: backup)
+        try FileManager.default.removeItem(atPath: "\(store)/store.db")
+        let stopped = try recover("--yes")
+        #expect(stopped.status == 1, "\(stopped.errorText)")
+        let command = try #require(stopped.text.firstMatch(of: /to include it: (.*)/)).1
+        #expect(try Program.run("sh", ["-c", String(command)]).status == 0)
+        #expect(try Tool.run(store, "check").status == 0)
     }
 
     @Test func `The directories above a new data directory are created, but not by a dry run`() throws {
         let target = "\(root)/new/mon/ceph-a"
-        #expect(try recover("--into", target, "--dry-run").status == 0)
+        #expect(try recover(store, "--into", target, "--dry-run").status == 0)
         #expect(!FileManager.default.fileExists(atPath: "\(root)/new"))
-        #expect(try recover("--into", target, "--yes").status == 0)
+        #expect(try recover(store, "--into", target, "--yes").status == 0)
         #expect(
             try FileManager.default.attributesOfItem(atPath: "\(root)/new/mon")[.posixPermissions] as? Int
                 == 0o755)
@@ -152,13 +169,13 @@ import Testing
     @Test(arguments: ["*", "*.l[do][bg]"])
     func `Another cluster's store does not take the place of an emptied one`(files: String) throws {
         let fsid = try Tool.run(store, "ask", "fsid").text
-        let other = try directory.copy(
-            of: "\(Fixtures.directory)/stores/small-reef", as: "var/lib/ceph/mon/site2-a")
+        try FileManager.default.createDirectory(atPath: "\(root)/disk", withIntermediateDirectories: true)
+        let other = try directory.copy(of: "\(Fixtures.directory)/stores/small-reef", as: "disk/site2-a")
         try Program.run("sh", ["-c", "rm $0/store.db/\(files); mkdir -p $1/etc/ceph", store, root])
         try "[global]\nfsid = \(fsid)\n".write(
             toFile: "\(root)/etc/ceph/ceph.conf", atomically: true, encoding: .utf8)
-        let stopped = try recover("--yes", "--into", store)
+        let stopped = try recover("\(root)/disk", "--yes", "--into", store)
         #expect(stopped.status == 1 && stopped.errorText.contains("--side=\(other)"), "\(stopped.errorText)")
-        #expect(try recover("--dry-run", "--into", store, "--side=\(other)").status == 0)
+        #expect(try recover("\(root)/disk", "--dry-run", "--into", store, "--side=\(other)").status == 0)
     }
 }

@@ -41,10 +41,10 @@ import Testing
         try #require(try SnapshotStore(path: "\(path)/store.db").version("paxos", "last_committed"))
     }
 
-    private func makeRecovery() throws -> Recovery {
+    private func makeRecovery(naming paths: String...) throws -> Recovery {
         let recovery = try Recovery(
             settings, context: RecoveryContext { Issue.record("unexpected message: \($0)") })
-        try recovery.collect(from: [], hosts: [])
+        try recovery.collect(from: paths, hosts: [])
         return recovery
     }
 
@@ -113,9 +113,9 @@ import Testing
         settings.members = ["a,b=10.0.0.2"]
         let first = try makeRecovery()
         _ = try first.apply(first.makePlan())
-        try addStore("ceph/mon/ceph-c")
+        let other = try addStore("ceph/mon/ceph-c")
         // Any message is recorded as an issue.
-        #expect(throws: UnchosenSides.self) { try makeRecovery().makePlan() }
+        #expect(throws: UnchosenSides.self) { try makeRecovery(naming: other).makePlan() }
     }
 
     @Test mutating func `The monitors of the other side are retired too`() throws {
@@ -128,11 +128,11 @@ import Testing
         settings.dataDirectory = own
         settings.members = []
         settings.side.sources = [own]
-        let plan = try makeRecovery().makePlan()
+        let plan = try makeRecovery(naming: other).makePlan()
         #expect(plan.contents.rescue.formerMonitors == ["b", "c"])
         #expect(plan.monitor.steps.contains { $0.hasPrefix("on every other host that had a monitor:") })
         settings.members = ["a,d=10.0.0.4"]
-        let steps = try makeRecovery().makePlan().monitor.steps
+        let steps = try makeRecovery(naming: other).makePlan().monitor.steps
         #expect(steps.contains { $0.contains("that had a monitor, except the hosts of") })
     }
 

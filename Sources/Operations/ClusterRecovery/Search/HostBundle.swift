@@ -1,3 +1,4 @@
+import DatabaseReader
 import MonitorStore
 import SystemSupport
 
@@ -42,7 +43,7 @@ package struct HostBundle {
     }
 
     private static func requireStoppedDaemons(_ found: HostSearch) throws {
-        for path in found.stores {
+        for path in found.stores + found.seen {
             guard let directory = try? MonitorDirectory(path: path),
                 let holder = try StoreHolder.find(of: directory.database)
             else { continue }
@@ -66,7 +67,10 @@ package struct HostBundle {
 
     private var tarCommand: [String] {
         let top = root.hasSuffix("/") ? root : root + "/"
-        let paths = Set(found.stores + found.keyrings + found.osds.flatMap(\.keyrings)).sorted().map {
+        // The backups of ceph-mon are on the monitor's own host, and may be many times the size of its store.
+        let copies = found.seen.filter { !RocksDBBackup.isBackup($0) }
+        let paths = Set(found.stores + copies + found.keyrings + found.osds.flatMap(\.keyrings)).sorted().map
+        {
             $0.hasPrefix(top) ? String($0.dropFirst(top.count)) : $0
         }
         // Read errors are ignored, so that a failing disk still yields its readable files.

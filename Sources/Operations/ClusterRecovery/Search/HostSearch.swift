@@ -11,8 +11,10 @@ import SystemSupport
 struct HostSearch {
     /// Monitor data directories, including those that have lost their store.
     private(set) var monitors: [String] = []
-    /// Data directories that have a store, backups and archives.
+    /// The stores, backups and archives that a recovery reads.
     private(set) var stores: [String] = []
+    /// Those that were only seen. They may be outdated or another cluster's, so only the operator includes them.
+    private(set) var seen: [String] = []
     private(set) var osds: [OSDDirectory] = []
     private(set) var keyrings: [String] = []
 
@@ -39,12 +41,15 @@ struct HostSearch {
             "\(root)/etc/ceph/*.keyring", "\(root)/etc/ceph/keyring", "\(root)/etc/pve/priv/*.keyring",
             "\(root)/var/snap/microceph/current/conf/*.keyring", "\(root)/var/lib/rook/*/*.keyring",
         ])
-        let files = Self.glob(
-            ["root/*backup*", "var/backups/*", "backup/*", "var/lib/ceph-backup/*"].map { "\(root)/\($0)" })
-        stores += SnapshotSeries.newest(among: files.filter(Self.hasStoreData))
-        stores += Self.glob(Self.archives.flatMap { ["\(root)/\($0)", "\(root)/\($0)/*"] }).filter(
+        let files = Self.glob(Self.backups.map { "\(root)/\($0)" })
+        seen = SnapshotSeries.newest(among: files.filter(Self.hasStoreData))
+        seen += Self.glob(Self.archives.flatMap { ["\(root)/\($0)", "\(root)/\($0)/*"] }).filter(
             Archive.isArchive)
     }
+
+    private static let backups = [
+        "root/*backup*", "var/backups/*", "var/backups/ceph/mon/*", "backup/*", "var/lib/ceph-backup/*",
+    ]
 
     /// The archive locations of the systemd unit, the containers and the documentation.
     private static let archives = [
@@ -56,7 +61,7 @@ struct HostSearch {
     init(given path: String) {
         if Self.isKeyring(path) {
             keyrings = [path]
-        } else if BackupFile.isFile(path) || BackupStore.canOpen(path) || Self.hasStoreData(path) {
+        } else if BackupFile.isFile(path) || Self.hasStoreData(path) {
             // A corrupt backup comes with the newest intact snapshot before it, unless the operator has chosen a date.
             let series =
                 SnapshotSeries.parse(datedName: path) == nil ? SnapshotSeries.newest(among: [path]) : []
@@ -74,10 +79,17 @@ struct HostSearch {
         }
     }
 
-    var isEmpty: Bool { stores.isEmpty && osds.isEmpty && keyrings.isEmpty }
+    var isEmpty: Bool { stores.isEmpty && seen.isEmpty && osds.isEmpty && keyrings.isEmpty }
+
+    /// Keeps the stores as sources that were only seen, for a host that the operator has not named.
+    mutating func setStoresAside() {
+        seen = stores + seen
+        stores = []
+    }
 
     mutating func add(_ other: HostSearch) {
         stores += other.stores.filter { !stores.contains($0) }
+        seen += other.seen.filter { !seen.contains($0) }
         osds += other.osds.filter { osd in !osds.contains { $0.path == osd.path } }
         keyrings += other.keyrings.filter { !keyrings.contains($0) }
     }
@@ -101,6 +113,7 @@ struct HostSearch {
         func isOther(_ path: String) -> Bool { Self.cluster(in: path).map { $0 != wanted } ?? false }
         monitors.removeAll(where: isOther)
         stores.removeAll(where: isOther)
+        seen.removeAll(where: isOther)
         osds.removeAll { isOther($0.path) }
         keyrings.removeAll(where: isOther)
     }
@@ -126,7 +139,7 @@ struct HostSearch {
 
     /// Whether a path is a backup, an archive or a store, judged by its contents.
     private static func hasStoreData(_ path: String) -> Bool {
-        BackupFile.isBackup(path) || Archive.isArchive(path) || isStore(path)
+        BackupStore.canOpen(path) || Archive.isArchive(path) || isStore(path)
     }
 
     /// A damaged keyring is known by its name, so that the recovery can say what is wrong with it.

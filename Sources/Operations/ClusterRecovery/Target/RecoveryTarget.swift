@@ -61,7 +61,7 @@ package struct RecoveryTarget {
             throw RecoveryError(
                 .refused,
                 "cannot undo the recovery of \(path): the new monitor has committed changes that OSDs may have received. "
-                    + "To start over, run `monstore-tool recover` again, which offers both stores")
+                    + "To start over, run `monstore-tool recover` again, and name the kept store")
         }
         StoreExchange.discard(try StoreExchange.putBack(kept, in: directory))
         return directory.database

@@ -1,4 +1,5 @@
 import ArgumentParser
+import ByteText
 import CephEncoding
 import ClusterRecovery
 import StoreAnalysis
@@ -12,10 +13,10 @@ struct Recover: ParsableCommand {
             "Recovers from the loss of all monitors, using the remaining stores, backups and OSDs.",
         usage: "monstore-tool recover [FILE …] [--hosts HOST …] [--dry-run] [--yes]",
         discussion: """
-            Finds monitor stores, backups, archives, OSDs and keyrings on this host, in the standard locations of packages, \
-            cephadm, Rook, Proxmox and MicroCeph. --hosts searches other hosts over ssh. You can also pass files of \
-            'monstore-tool gather', mounted disks, copies of /var/lib/ceph, and backups. OSDs must be stopped, so that \
-            their maps can be read.
+            Reads this monitor's own store, and the OSDs and keyrings in the standard locations of packages, cephadm, Rook, \
+            Proxmox and MicroCeph. OSDs must be stopped, so that their maps can be read. --hosts adds the monitors and OSDs \
+            of other hosts over ssh. You can also pass backups, archives, files of 'monstore-tool gather', mounted disks, and \
+            copies of /var/lib/ceph. Other stores and backups are only listed, with the command that includes them.
 
             It shows what will be recovered and what is lost, and asks for confirmation. It then replaces the store, keeps \
             the old one, starts the monitor, and waits until it replies.
@@ -87,12 +88,14 @@ struct Recover: ParsableCommand {
             return Terminal.print("restored \(try recovery.target.undo()) to its state before the recovery")
         }
         try recovery.collect(from: material, hosts: hosts)
+        try offerUnreadSources(of: recovery)
         var plan = try showPlan(of: recovery)
         let unsearched = plan.unsearchedHosts
         if !dryRun, !yes, !unsearched.isEmpty,
             Confirmation.ask("Search \(unsearched.joined(separator: ", ")) over ssh?") == .given
         {
             try recovery.search(hosts: unsearched)
+            try offerUnreadSources(of: recovery)
             plan = try showPlan(of: recovery)
         }
         guard !dryRun else { return Terminal.print("nothing changed (--dry-run)") }
@@ -116,12 +119,39 @@ struct Recover: ParsableCommand {
         }
     }
 
+    /// The option for the hosts that the operator has agreed to search.
+    private func addedHosts(of recovery: Recovery) -> [String] {
+        let added = recovery.searchedHosts.filter { !hosts.contains($0) }
+        return added.isEmpty ? [] : ["--hosts"] + added
+    }
+
+    /// Lists the sources that are not read. Only the operator can leave out one that may have the newest keys.
+    private func offerUnreadSources(of recovery: Recovery) throws {
+        let unread = recovery.unreadSources
+        for source in unread {
+            let command = SideChoice.command(
+                adding: addedHosts(of: recovery), sources: recovery.includedSources + [source.name])
+            let remark = source.mayBeNewer ? ", which may be NEWER than every store that is read" : ""
+            Terminal.print("not read: \(Escape.line(source.name))\(remark)\n  to include it: \(command)")
+        }
+        for source in unread where source.mayBeNewer && !dryRun {
+            guard !yes else {
+                throw ToolError(
+                    status: 1,
+                    description:
+                        "nothing written: \(source.name) may have newer keys and options; run the command that includes it"
+                )
+            }
+            if Confirmation.ask("Include \(Escape.line(source.name))?") == .given { recovery.include(source) }
+        }
+    }
+
     private func makePlan(of recovery: Recovery) throws -> Recovery.Plan {
         do {
             return try recovery.makePlan()
         } catch let unchosen as UnchosenSides {
-            let added = recovery.searchedHosts.filter { !hosts.contains($0) }
-            throw try choice.offer(unchosen.sides, members: members) { side in
+            throw try choice.offer(unchosen.sides, members: members, included: recovery.includedSources) {
+                side in
                 let local = side.entries.first { entry in
                     recovery.localMonitors.contains(entry.source.name)
                         && entry.profile.monMap.flatMap {
@@ -129,9 +159,7 @@ struct Recover: ParsableCommand {
                         } != nil
                 }
                 let path = into ?? local?.source.name ?? recovery.target.path
-                return (
-                    path, (added.isEmpty ? [] : ["--hosts"] + added) + (into == nil ? ["--into", path] : [])
-                )
+                return (path, addedHosts(of: recovery) + (into == nil ? ["--into", path] : []))
             }
         }
     }

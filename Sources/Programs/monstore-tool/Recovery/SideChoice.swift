@@ -20,10 +20,12 @@ struct SideChoice: ParsableArguments {
     var chosen: ChosenSide { ChosenSide(sources: side, takesOSDMapFromOSDs: osdmapFromOsds) }
 
     /// Prints each side with the command that recovers from it.
-    /// - Parameter destination: returns the data directory for a side, and the options that the command lacks so far.
+    /// - Parameters:
+    ///   - included: the sources that the command line lacks so far.
+    ///   - destination: returns the data directory for a side, and the options that the command lacks so far.
     /// - Returns: the error with which to stop.
     func offer(
-        _ sides: [RecoverySide], members: [String],
+        _ sides: [RecoverySide], members: [String], included: [String] = [],
         destination: (RecoverySide) -> (path: String, options: [String])
     ) throws -> ToolError {
         var output = Output()
@@ -38,9 +40,9 @@ struct SideChoice: ParsableArguments {
             let (path, options) = destination(side)
             let monitors = Self.monitors(members, in: path, on: side, of: sides)
             let words = options + ["--members"] + monitors + side.selection.map { "--side=\($0)" }
-            try output.line("  to recover from it: \(Self.command(adding: words))")
+            try output.line("  to recover from it: \(Self.command(adding: words, sources: included))")
             guard !side.strayOSDs.isEmpty, side.sideOfAllOSDs(among: sides) != nil else { continue }
-            let withOSDs = Self.command(adding: words + ["--osdmap-from-osds"])
+            let withOSDs = Self.command(adding: words + ["--osdmap-from-osds"], sources: included)
             try output.line(
                 "  or, if no OSD has ever followed this side, to keep its keys and options with the OSDs' osdmap: \(withOSDs)"
             )
@@ -83,8 +85,8 @@ struct SideChoice: ParsableArguments {
         }
     }
 
-    /// Returns this process's command line with more options, which replace an earlier --side and --members.
-    static func command(adding options: [String]) -> String {
+    /// Returns this process's command line with more sources and options. The options replace an earlier --side and --members.
+    static func command(adding options: [String], sources: [String] = []) -> String {
         let arguments = Invocation.arguments
         // The command for a dry run's side must still ask before it writes.
         let dropped =
@@ -101,6 +103,10 @@ struct SideChoice: ParsableArguments {
             } else if name == word {
                 rest = rest.dropFirst()
             }
+        }
+        // After an option such as --hosts, a source would be one of its values.
+        if let command = words.firstIndex(of: "recover") {
+            words.insert(contentsOf: sources, at: command + 1)
         }
         return (words + options).map(Escape.shellWord).joined(separator: " ")
     }

@@ -31,7 +31,7 @@ package struct SnapshotLabel: Equatable, Sendable {
 
     package var isEncrypted: Bool { sealedKey.readableBytes > 0 }
     /// Whether this is the label at the end of a snapshot.
-    var isFinal: Bool { frameCount > 0 }
+    package var isFinal: Bool { frameCount > 0 }
 }
 
 extension SnapshotLabel {

@@ -30,6 +30,9 @@ package struct SnapshotSeries {
     /// All snapshots, newest first.
     package var snapshots: [Snapshot] { (current.map { [$0] } ?? []) + earlier }
 
+    /// The snapshot with the highest Paxos version. A copy of an outdated monitor is later, but not further.
+    package var furthest: Snapshot? { snapshots.max { $0.label?.version ?? 0 < $1.label?.version ?? 0 } }
+
     package init(_ file: String) throws {
         path = try translated { try WriteTarget.links(from: file).end }
         let status = try? FileStatus(of: path)
