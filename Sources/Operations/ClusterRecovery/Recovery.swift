@@ -3,6 +3,7 @@ import CephEncoding
 import Glibc
 import MonitorStore
 import StoreAnalysis
+import SystemSupport
 
 /// Recovers a cluster that has lost all its monitors, by giving one monitor on this host a new store.
 ///
@@ -186,6 +187,20 @@ package final class Recovery {
             .refused,
             "nothing written: the readable sources belong to cluster \(fsid), but \(host.witness) names cluster \(host.fsid). "
                 + "Add a store, a backup or the OSDs of \(host.fsid); or, to recover \(fsid), add \(Escape.shellWord("--side=\(name)"))"
+        )
+    }
+
+    /// Asks the old monitors' addresses, and those in this host's configuration.
+    /// - Throws: ``RecoveryError`` if the cluster has a quorum.
+    package func requireNoQuorum(_ plan: Plan) throws {
+        let configured = HostCluster.monitors(of: plan.contents.rescue.osdMap.fsid, root: settings.root)
+        guard let member = try LiveQuorum(of: plan.contents, configured: configured).findMember() else {
+            return
+        }
+        throw RecoveryError(
+            .inUse,
+            "cannot recover while the cluster has a quorum: \(member) is in one, and this monitor would start a second cluster. "
+                + "If that quorum has your data, replace the lost monitors (docs/operating/add-and-remove.md); otherwise stop all monitors first"
         )
     }
 

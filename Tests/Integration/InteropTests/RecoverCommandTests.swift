@@ -6,6 +6,20 @@ import Testing
 struct RecoverCommandTests {
     private let recover = "monstore-tool recover --root nowhere --into mon.a --yes"
 
+    @Test(arguments: [[], ["b", "c"]] as [Set<String>])
+    func `No store is written next to a live quorum`(originals: Set<String>) throws {
+        let cluster = try OwnCluster(["a", "b", "c"], originals: originals)
+        try cluster.waitForQuorum()
+        cluster.stop("a")
+        try cluster.waitForQuorum(of: ["b", "c"])
+        try cluster.shell(
+            """
+            \(recover) --dry-run > plan; grep 'WARNING: .* has a quorum' plan
+            if \(recover) --no-start 2> errors; then exit 1; fi
+            grep 'has a quorum' errors; test ! -e mon.a/store.db.before-recovery-1
+            """)
+    }
+
     @Test func `A file system that had no MDS yet gets no new rank after a recovery`() throws {
         let cluster = try OwnCluster(["a"])
         try cluster.waitForQuorum()

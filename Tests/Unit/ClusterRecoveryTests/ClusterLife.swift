@@ -96,7 +96,7 @@ struct ClusterLife {
     private mutating func edit() throws {
         let stored = try StoredMonMap(in: live.store)
         var change = MonMapChange()
-        change.moved = [("a", "10.0.0.\(nextNumber())")]
+        change.moved = [("a", "127.0.1.\(nextNumber())")]
         try live.store.apply(stored.replacement(by: change.apply(to: stored.map)))
         live.history = counter
         story.append("edit")

@@ -15,11 +15,25 @@ struct HostCluster {
             witness = dataDirectory
             return
         }
-        witness = "\(root.hasSuffix("/") ? root : root + "/")etc/ceph/ceph.conf"
-        guard let bytes = FileSystem.contents(ofRegularFile: witness),
-            let file = try? ConfigFile(saved: bytes),
-            let fsid = file.value(of: "fsid", in: ["mon", "global"]).flatMap({ CephUUID($0) })
-        else { return nil }
+        witness = Self.configurationPath(in: root)
+        guard let fsid = Self.option("fsid", in: root).flatMap({ CephUUID($0) }) else { return nil }
         self.fsid = fsid
+    }
+
+    /// The monitors in the host's configuration file, if that file is a cluster's.
+    static func monitors(of fsid: CephUUID, root: String) -> [EntityAddressVector] {
+        guard option("fsid", in: root).flatMap({ CephUUID($0) }) == fsid else { return [] }
+        return option("mon_host", in: root).flatMap { try? MonHost.resolveAsClient($0) } ?? []
+    }
+
+    private static func configurationPath(in root: String) -> String {
+        "\(root.hasSuffix("/") ? root : root + "/")etc/ceph/ceph.conf"
+    }
+
+    private static func option(_ name: String, in root: String) -> String? {
+        let file = FileSystem.contents(ofRegularFile: configurationPath(in: root)).flatMap {
+            try? ConfigFile(saved: $0)
+        }
+        return file?.value(of: name, in: ["mon", "global"])
     }
 }

@@ -98,8 +98,12 @@ struct Recover: ParsableCommand {
             try offerUnreadSources(of: recovery)
             plan = try showPlan(of: recovery)
         }
-        guard !dryRun else { return Terminal.print("nothing changed (--dry-run)") }
+        guard !dryRun else {
+            do { try recovery.requireNoQuorum(plan) } catch { Terminal.print("WARNING: \(error)") }
+            return Terminal.print("nothing changed (--dry-run)")
+        }
         try confirm(plan.contents)
+        try recovery.requireNoQuorum(plan)
         try apply(plan, of: recovery)
         showNextSteps(plan)
     }

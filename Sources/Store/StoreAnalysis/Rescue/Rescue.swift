@@ -134,6 +134,11 @@ package struct Rescue {
         authKeys.ensureKeys(of: keptOutOSDs, newKey)
     }
 
+    /// The monitors' addresses in the newest monmap of each store, on any side.
+    package var formerAddresses: [EntityAddressVector] {
+        (inputs.old + inputs.leftOut).flatMap { Self.knownMembers($0).monitors.values.map(\.publicAddresses) }
+    }
+
     private static func knownMembers(_ source: StoreSource?) -> MonMap {
         guard let source, let version = source.intactVersions(of: StorePrefix.monMap)?.upperBound else {
             return MonMap()
