@@ -95,7 +95,7 @@ struct ServiceReferences {
             Finding(
                 missing.count == running.count ? .info : .warning, StorePrefix.auth,
                 "\(first) is running without a key\(andOthers(missing.count))",
-                fix: .advice("ceph auth add NAME -i KEYRING CAPABILITIES"))
+                fix: .advice("ceph auth add NAME -i KEYRING; ceph auth caps NAME CAPABILITIES"))
         ]
     }
 }

@@ -202,7 +202,7 @@ struct ArchivePagesTests {
         for command in ["monitors.backup --into", "--members a=10.0.0.1"] {
             try resetHost()
             try host.shell("rm -r /var/lib/ceph/mon/ceph-a")
-            try host.run(command, typing: "y", prints: "quorum a")
+            try host.run(command, typing: "y", prints: "mon.a has a quorum")
         }
         try resetHost()
     }
@@ -232,7 +232,7 @@ struct ArchivePagesTests {
         try host.run("recover --undo")
         #expect(try host.shell(checksums) == before)
 
-        try host.run("recover --hosts", typing: "y", prints: "host-b", "host-c", "quorum a")
+        try host.run("recover --hosts", typing: "y", prints: "host-b", "host-c", "mon.a has a quorum")
         try expectRecoveredCluster()
         try resetHost()
 
@@ -241,14 +241,14 @@ struct ArchivePagesTests {
             try host.shell("ssh \(name) '\(gather.replacing("host-b", with: name))'")
         }
         try host.shell("rm -r /var/lib/ceph/mon/ceph-a/store.db")
-        try host.run("recover host-b.tar", typing: "y", prints: ".tar:/", "quorum a")
+        try host.run("recover host-b.tar", typing: "y", prints: ".tar:/", "mon.a has a quorum")
         try expectRecoveredCluster()
         try resetHost()
     }
 
     private func recoverFromArchive() throws {
         try host.shell("rm -r /var/lib/ceph/mon/ceph-a/store.db")
-        try host.run("monstore-tool recover", typing: "y", prints: Self.archive, "quorum a")
+        try host.run("monstore-tool recover", typing: "y", prints: Self.archive, "mon.a has a quorum")
         try expectRecoveredCluster()
         // The follower starts a new segment, and extracts the events of the old one.
         try host.run("systemctl enable --now ceph-archive")

@@ -136,7 +136,8 @@ import Testing
                 "--without-newer-maps", staged.old,
             ])
         #expect(result.status == 0, "\(result.text) \(result.errorText)")
-        #expect(result.text.contains("mon: 1 daemons, quorum a"), "\(result.text)")
+        #expect(result.text.contains("mon.a has a quorum"), "\(result.text)")
+        #expect(!result.text.contains("HEALTH_"), "no OSD has reported yet")
         let calls = try String(contentsOfFile: log, encoding: .utf8).split(separator: "\n").dropFirst()
         #expect(calls.first?.contains("rook-ceph-operator --replicas=0") == true, "\(calls)")
         #expect(calls.last?.contains("rollout restart deployment rook-ceph-mon-a") == true, "\(calls)")

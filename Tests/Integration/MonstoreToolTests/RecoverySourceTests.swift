@@ -158,6 +158,14 @@ import Testing
                 == 0o755)
     }
 
+    @Test func `A failed start does not hide the remaining steps`() throws {
+        let result = try Program.run(
+            Tool.path, ["recover", "--root", root, "--without-newer-maps", "--yes", "--start", "false"])
+        #expect(result.status == 69)
+        #expect(result.text.contains("systemctl start ceph-mon@a"), "\(result.text)")
+        #expect(result.text.contains("systemctl start ceph-osd.target"), "\(result.text)")
+    }
+
     @Test func `A killed recovery leaves no directory`() throws {
         // The stand-in for ssh runs while the scratch directory exists, and kills the tool, which is its parent.
         let killed = try recover("--hosts", "b", "--ssh", "sh -c 'kill -KILL $PPID'")

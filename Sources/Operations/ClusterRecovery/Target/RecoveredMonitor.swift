@@ -8,6 +8,8 @@ package struct RecoveredMonitor {
     package private(set) var startCommand: String?
     /// The operator's remaining steps. They include starting the monitor if there is no ``startCommand``.
     package private(set) var steps: [String]
+    /// The steps including the start, for when ``startCommand`` has failed.
+    package let allSteps: [String]
     private let dataDirectory: String
     private let probe: StartupProbe
 
@@ -24,6 +26,12 @@ package struct RecoveredMonitor {
         name = Deployment.member(ofDirectory: dataDirectory, in: map) ?? map.ranks.first ?? "NAME"
         let chown = deployment.chownCommand(for: dataDirectory)
         steps = [chown].compactMap(\.self) + deployment.rescueSteps(rescue, startOf: name)
+        steps.append("work through the list 'missing or changed' above")
+        steps +=
+            rescue.suspendedStretchMode?.steps ?? [
+                "add monitors until there are three, each with an empty data directory"
+            ]
+        allSteps = steps
         // Starting a monitor can start OSDs too, through systemd's targets or Rook's operator.
         guard canStart, rescue.keptOutOSDs.isEmpty else { return }
         let standard = deployment.startCommand(of: name, in: map)
@@ -45,17 +53,17 @@ package struct RecoveredMonitor {
         return (try? ChildProcess.run(["/bin/sh", "-c", "[ \"$(\(query) | base64 -d)\" = \(fsid) ]"])) == 0
     }
 
-    /// Starts the monitor and waits until it replies.
-    /// - Returns: the output of `ceph -s`, or nil if there is no ``startCommand``.
-    package func start() throws -> String? {
-        guard let startCommand else { return nil }
+    /// Runs ``startCommand``, and waits until the monitor has a quorum.
+    package func start() throws {
+        guard let startCommand else { return }
         let status = try ChildProcess.run(["/bin/sh", "-c", startCommand])
         guard status == 0 else {
             throw RecoveryError(
                 .unavailable,
-                "cannot start mon.\(name): the start command failed with status \(status); see the monitor's log. To "
-                    + "restore the old store: monstore-tool recover --undo --into \(dataDirectory)")
+                "cannot start mon.\(name): the start command failed with status \(status); see the monitor's log, and then "
+                    + "follow the steps above. To restore the old store instead: monstore-tool recover --undo --into \(dataDirectory)"
+            )
         }
-        return try probe.wait(seconds: 120)
+        try probe.wait(seconds: 120)
     }
 }

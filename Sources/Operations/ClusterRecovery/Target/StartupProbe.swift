@@ -19,8 +19,7 @@ struct StartupProbe {
             name: admin, keyring: keyring)
     }
 
-    /// - Returns: the output of `ceph -s`.
-    func wait(seconds: Int64) throws -> String {
+    func wait(seconds: Int64) throws {
         let group = MultiThreadedEventLoopGroup(numberOfThreads: 1)
         defer { group.shutdownGracefully { _ in } }
         let client = MonClient(group: group, configuration: cluster)
@@ -30,11 +29,11 @@ struct StartupProbe {
         }
         defer { timeout.cancel() }
         do {
-            return try reply.wait().output.cephText
+            _ = try reply.wait()
         } catch {
             throw RecoveryError(
                 .unavailable,
-                "the monitor was started, but did not reply within \(seconds) s (\(error)); see its log"
+                "the monitor was started, but did not reply within \(seconds) s (\(error)); see its log, and then follow the steps above"
             )
         }
     }

@@ -82,11 +82,25 @@ struct Recover: ParsableCommand {
     }
 
     func run() throws {
+        if undo {
+            return Terminal.print(
+                "restored \(try makeRecovery().target.undo()) to its state before the recovery")
+        }
+        guard let monitor = try writeStore() else { return Terminal.print("nothing changed (--dry-run)") }
+        do {
+            try start(monitor)
+        } catch {
+            show(steps: monitor.allSteps)
+            throw error
+        }
+        show(steps: monitor.steps)
+    }
+
+    /// The scratch copies are gone when this returns, so the monitor has their disk space.
+    /// - Returns: nil for a dry run.
+    private func writeStore() throws -> RecoveredMonitor? {
         let recovery = try makeRecovery()
         defer { withExtendedLifetime(recovery) {} }
-        if undo {
-            return Terminal.print("restored \(try recovery.target.undo()) to its state before the recovery")
-        }
         try recovery.collect(from: material, hosts: hosts)
         try offerUnreadSources(of: recovery)
         var plan = try showPlan(of: recovery)
@@ -100,12 +114,12 @@ struct Recover: ParsableCommand {
         }
         guard !dryRun else {
             do { try recovery.requireNoQuorum(plan) } catch { Terminal.print("WARNING: \(error)") }
-            return Terminal.print("nothing changed (--dry-run)")
+            return nil
         }
         try confirm(plan.contents)
         try recovery.requireNoQuorum(plan)
         try apply(plan, of: recovery)
-        showNextSteps(plan)
+        return plan.monitor
     }
 
     private func makeRecovery() throws -> Recovery {
@@ -218,16 +232,18 @@ struct Recover: ParsableCommand {
         Terminal.print(
             "wrote a new store in \(path)" + (kept.map { "; the old store is kept at \($0)" } ?? ""))
         if plan.contents.hasNewAdminKey { Terminal.print(RescuePlan.newAdminKeyNotice(in: path)) }
-        if plan.monitor.startCommand != nil { Terminal.print("starting mon.\(plan.monitor.name)") }
-        if let status = try plan.monitor.start() { Terminal.print(status) }
     }
 
-    private func showNextSteps(_ plan: Recovery.Plan) {
-        var steps = plan.monitor.steps + ["work through the list 'missing or changed' above"]
-        steps +=
-            plan.contents.rescue.suspendedStretchMode?.steps ?? [
-                "add monitors until there are three, each with an empty data directory"
-            ]
+    private func start(_ monitor: RecoveredMonitor) throws {
+        guard monitor.startCommand != nil else { return }
+        Terminal.print("starting mon.\(monitor.name)")
+        try monitor.start()
+        Terminal.print(
+            "mon.\(monitor.name) has a quorum. Until a manager and the OSDs run, `ceph -s` shows their state from before the outage"
+        )
+    }
+
+    private func show(steps: [String]) {
         Terminal.print("\nnext:")
         for (number, step) in steps.enumerated() { Terminal.print("  \(number + 1). \(step)") }
     }

@@ -213,8 +213,10 @@ extension Rescue {
         }
     }
 
-    /// `auth import` would refuse most keyrings, because they have no capabilities.
-    private static let addKeyCommand = "ceph auth add client.NAME -i KEYRING mon 'CAPS' osd 'CAPS'"
+    /// `auth import` refuses a keyring without capabilities, and `auth add` refuses capabilities next to a keyring that has some.
+    private static let addKeyCommands = [
+        "ceph auth add client.NAME -i KEYRING", "ceph auth caps client.NAME mon 'CAPS' osd 'CAPS'",
+    ]
 
     private var missingKeys: [RescueLoss] {
         var losses: [RescueLoss] = []
@@ -231,7 +233,8 @@ extension Rescue {
                     meaning:
                         "these OSDs cannot authenticate: pass their data directories too (to rescue, with --keyrings), or add each key",
                     commands: [
-                        "ceph auth add osd.N -i /var/lib/ceph/osd/ceph-N/keyring mon 'allow profile osd' mgr 'allow profile osd' osd 'allow *'"
+                        "ceph auth add osd.N -i /var/lib/ceph/osd/ceph-N/keyring",
+                        "ceph auth caps osd.N mon 'allow profile osd' mgr 'allow profile osd' osd 'allow *'",
                     ]))
         }
         if authKeys.source == nil {
@@ -239,7 +242,7 @@ extension Rescue {
                 RescueLoss(
                     what: "the keys of clients whose keyrings were not given",
                     meaning: "add each client's key with the capabilities that it needs, or create new keys",
-                    commands: [Self.addKeyCommand]))
+                    commands: Self.addKeyCommands))
         }
         if !authKeys.guessed.isEmpty {
             losses.append(
@@ -254,7 +257,7 @@ extension Rescue {
                     what: "\(authKeys.leftOut.map(\.description).joined(separator: ", ")): in keyrings only",
                     meaning:
                         "they are not in the newest auth database, their keyrings disagree, their capabilities are unknown, or their type is too new for this cluster. Add those that are in use",
-                    commands: [Self.addKeyCommand]))
+                    commands: Self.addKeyCommands))
         }
         return losses
     }

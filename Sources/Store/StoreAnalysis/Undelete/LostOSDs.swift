@@ -43,7 +43,7 @@ enum LostOSDs {
             script.append(LostKeys.script(KeyRing([name: auth]), name: "\(name)", release: .pacific))
         } else {
             script.remark(
-                "Its key is not in the old state: add the keyring of the OSD's data directory with ceph auth add osd.N -i KEYRING mon 'allow profile osd' mgr 'allow profile osd' osd 'allow *'."
+                "Its key is not in the old state: add the keyring of the OSD's data directory with ceph auth add osd.N -i KEYRING; ceph auth caps osd.N mon 'allow profile osd' mgr 'allow profile osd' osd 'allow *'."
             )
         }
         // ceph-volume fetches the disk key as the lockbox entity.
