@@ -99,7 +99,8 @@ struct StoreArgument: ParsableArguments {
             try store.forEach { _, _, _ in true }
             return (store, nil)
         } catch let error as StoreError where directory.canBeSalvaged(after: error) {
-            let copy = try SalvagedCopy(of: directory.database, at: scratch.newPath())
+            let copy = try SalvagedCopy(
+                of: directory.database, at: scratch.newPath(forCopyOf: directory.database))
             return (
                 copy.store,
                 "the store is corrupt: \(error.description). Using only the readable data; run `monstore-tool \(path) check` "

@@ -32,6 +32,13 @@ final class AppendedFile {
         size += bytes.readableBytes
     }
 
+    /// Appends new data, unless the space is needed for a monitor. Compression and thinning use ``append(_:)``, because they
+    /// free space.
+    func grow(by bytes: ByteBuffer) throws {
+        try SpareSpace(in: FileSystem.parent(of: path)).require(bytes.readableBytes)
+        try append(bytes)
+    }
+
     /// Renames the file, replacing any other of that name. The caller syncs the directory.
     func move(to newPath: String) throws {
         try translated { try FileSystem.rename(path, to: newPath) }

@@ -81,7 +81,7 @@ final class SegmentWriter {
     /// Returns once the records are durable.
     func append(_ records: [ArchivedRecord]) throws {
         let frame = try NewFrame(.commits, records, level: 1, keys, key)
-        try tail.append(frame.bytes)
+        try tail.grow(by: frame.bytes)
         count(frame.header)
         let now = frame.header.times.upperBound
         let age = now.seconds - min(waiting.since.seconds, now.seconds)
@@ -142,7 +142,7 @@ package final class SegmentBuilder {
     init(_ name: SegmentName, time: UTime, _ keys: ArchiveKeys, _ key: UInt32) throws {
         self.name = name
         file = try AppendedFile(name.unfinishedPath, isTemporary: true)
-        copy = CopyWriter(time: time, keys, key, frameSize: FrameHeader.contentLimit, write: file.append)
+        copy = CopyWriter(time: time, keys, key, frameSize: FrameHeader.contentLimit, write: file.grow)
     }
 
     deinit { if !isComplete { try? FileSystem.remove(name.unfinishedPath) } }

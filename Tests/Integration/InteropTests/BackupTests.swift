@@ -63,6 +63,23 @@ struct BackupTests {
             """)
     }
 
+    @Test(.enabled(if: SmallDisk.canBeMade, "mounting needs root"))
+    func `Backups and the archive leave a tenth of their disk free`() throws {
+        let disk = try SmallDisk(megabytes: 1)
+        defer { withExtendedLifetime(disk) {} }
+        let provider = try SyncProvider(options: "")
+        try provider.cluster.shell(
+            """
+            used() { df --output=pcent \(disk.path) | tr -dc 0-9; }
+            head -c 60000 /dev/urandom | monctl config-key set large -i -
+            head -c 600000 /dev/zero > \(disk.path)/other
+            for run in 1 2 3 4 5; do monctl backup --to \(disk.path)/backup; sleep 0.5; done
+            (($(used) <= 92))
+            timeout 30 monctl follow \(disk.path)/archive 2> notes &
+            until grep 'which a monitor on it needs' notes; do kill -0 $!; sleep 0.2; done; kill $!
+            """)
+    }
+
     @Test func `A link is followed, and a pipe gets a snapshot and nothing else`() throws {
         let provider = try SyncProvider(options: "")
         try provider.cluster.shell(

@@ -11,16 +11,11 @@ import Testing
 @Suite struct SnapshotSeriesTests {
     private let directory: TemporaryDirectory
     private let path: String
-    private let nothing: RetentionPolicy
+    private let nothing = RetentionPolicy.nothing
 
     init() throws {
         directory = try TemporaryDirectory()
         path = "\(directory.path)/backup"
-        var policy = RetentionPolicy()
-        policy.all = 0
-        policy.hourly = 0
-        policy.daily = 0
-        nothing = policy
     }
 
     /// The Paxos versions of a file's snapshots, newest first. Each is read in full.
@@ -233,12 +228,30 @@ import Testing
     }
 
     @Test(.enabled(if: SmallDisk.canBeMade, "mounting needs root"))
-    func `A full disk fails the run, and leaves every snapshot`() throws {
+    func `A snapshot that never fits fails, and leaves the old ones`() throws {
         let disk = try SmallDisk(megabytes: 2)
         var store = try threeSnapshots(at: "\(disk.path)/backup")
         store.grow(megabytes: 3)
         #expect(throws: StoreError.self) { try store.backUp(to: "\(disk.path)/backup", keeping: nothing) }
         #expect(try versions("\(disk.path)/backup") == [2001, 1001, 1])
         #expect(try Disk.names(in: disk.path).count == 3)
+    }
+
+    @Test(.enabled(if: SmallDisk.canBeMade, "mounting needs root"))
+    func `Without space, a run deletes old snapshots, but not the last intact one`() throws {
+        let disk = try SmallDisk(megabytes: 3)
+        let file = "\(disk.path)/backup"
+        var store = SampleStore()
+        store.grow(megabytes: 1)
+        for _ in 0..<3 {
+            try store.backUp(to: file)
+            store.advance()
+        }
+        #expect(try versions(file) == [2001, 1001])
+        var bytes = try Disk.contents(of: file)
+        bytes[bytes.count / 2] ^= 1
+        try Disk.write(bytes, to: file)
+        #expect(throws: StoreError.self) { try store.backUp(to: file) }
+        #expect(try SnapshotSeries(file).earlier.map(\.label?.version) == [1001])
     }
 }

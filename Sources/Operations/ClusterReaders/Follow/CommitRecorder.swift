@@ -44,12 +44,6 @@ final class CommitRecorder {
         (writer.last == newest ? [newest] : [writer.last, newest]).compactMap(\.self)
     }
 
-    /// Whether a full copy has any chance of being written.
-    var hasFreeSpace: Bool {
-        guard let space = try? FileSystemSpace(of: writer.path), space.total > 0 else { return true }
-        return space.total > space.used &+ (64 << 10)
-    }
-
     private var uptime: Double { (ContinuousClock.now - start) / .seconds(1) }
 
     /// - Returns: the Paxos version after which commits are wanted; nil before the first full copy.

@@ -172,9 +172,11 @@ package final class Follower {
         guard .now >= nextCopy else { return }
         defer { thinOut() }
         nextCopy = .now + copyDelay
-        guard recorder.hasFreeSpace else {
+        do {
+            try SpareSpace(in: writer.path).require(64 << 10)
+        } catch {
             nextCopy = .now + Self.copyDelays.lowerBound
-            return recorder.fail("\(writer.path): No space left on device")
+            return recorder.fail("\(error)")
         }
         copyDelay = min(copyDelay * 2, Self.copyDelays.upperBound)
         let isFirst = writer.last == nil

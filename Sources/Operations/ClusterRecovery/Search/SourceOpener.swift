@@ -40,7 +40,9 @@ package final class SourceOpener {
                 name: name, backup: backup, files: backup.findings, gaps: backup.gaps,
                 mayBeOld: { _ in backup.mayHaveOldValues }, start: start)
         }
-        return try .open(
-            name: name, MonitorDirectory(path: path), start: start, scratch: scratch.newPath)
+        let directory = try MonitorDirectory(path: path)
+        return try .open(name: name, directory, start: start) {
+            try scratch.newPath(forCopyOf: directory.database)
+        }
     }
 }

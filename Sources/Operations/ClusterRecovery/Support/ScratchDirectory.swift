@@ -6,6 +6,8 @@ import SystemSupport
 /// removed when this object is released or the process is killed.
 package final class ScratchDirectory {
     private let base: String
+    /// A recovery must work on a nearly full disk. It needs all monitors stopped, and removes its copies before it starts one.
+    private var sparesMonitors = false
     private var path: String?
     private var count = 0
     /// A shell that removes the directory at the end of its input, and the pipe that only this process can write to.
@@ -24,7 +26,9 @@ package final class ScratchDirectory {
 
     /// Returns a scratch directory in `TMPDIR`, or in `/tmp`.
     package static func temporary() -> ScratchDirectory {
-        ScratchDirectory((Invocation.environment["TMPDIR"] ?? "/tmp") + "/monstore-tool")
+        let scratch = ScratchDirectory((Invocation.environment["TMPDIR"] ?? "/tmp") + "/monstore-tool")
+        scratch.sparesMonitors = true
+        return scratch
     }
 
     deinit {
@@ -38,6 +42,17 @@ package final class ScratchDirectory {
     package func newPath() throws -> String {
         count += 1
         return "\(try made())/\(count)"
+    }
+
+    /// Returns an unused path for a copy of a database, unless the space is needed for a monitor that may be running.
+    package func newPath(forCopyOf database: String) throws -> String {
+        guard sparesMonitors else { return try newPath() }
+        let sizes = (try? FileSystem.names(in: database))?.compactMap {
+            try? FileStatus(of: "\(database)/\($0)").size
+        }
+        try SpareSpace(in: FileSystem.parent(of: base)).require(
+            sizes?.reduce(0, +) ?? 0, advice: "set TMPDIR to a directory on another disk")
+        return try newPath()
     }
 
     private func made() throws -> String {

@@ -105,7 +105,7 @@ struct Report: ParsableCommand {
     private func repairedCopy(_ directory: MonitorDirectory, _ scratch: ScratchDirectory) throws
         -> SnapshotStore
     {
-        let path = try scratch.newPath()
+        let path = try scratch.newPath(forCopyOf: directory.database)
         _ = try SalvagedCopy(of: directory.database, at: path)
         let database = try StoreEngine.leveldb.open(path, options: StoreSettings.shared.options)
         var repairer = StoreRepairer(

@@ -8,7 +8,8 @@ import SystemSupport
 /// Adds a snapshot to a ``SnapshotSeries``.
 ///
 /// The snapshot is written as `FILE.part`, synced, and read back. Only then does the previous one get its dated name, the
-/// new one become `FILE`, and old ones expire. A run that fails or is killed therefore costs no snapshot.
+/// new one become `FILE`, and old ones expire. A run that fails or is killed therefore costs no snapshot, unless it has lacked space
+/// (``BackupSpace``).
 package final class BackupWriter {
     /// The points between which a run changes the disk.
     enum Step: CaseIterable { case written, synced, kept, installed, durable, removed }
@@ -17,7 +18,7 @@ package final class BackupWriter {
         package let label: SnapshotLabel
         /// The size of the snapshot in bytes.
         package let size: Int
-        /// The expired snapshots that were deleted.
+        /// The old snapshots that were deleted.
         package var removed: [String] = []
         package var warnings: [String] = []
     }
@@ -48,6 +49,8 @@ package final class BackupWriter {
         snapshot = try SnapshotWriter(
             to: unfinished.output, encryption, time: time, number: (labels.map(\.number).max() ?? 0) &+ 1,
             after: labels.first(where: \.isFinal))
+        // The first label is not counted, so that a run that reaches no monitor deletes nothing.
+        unfinished.output.space = BackupSpace(for: series)
     }
 
     /// Adds a chunk of the copy.
@@ -76,6 +79,12 @@ package final class BackupWriter {
         try afterStep(.durable)
         var result = Result(label: label, size: snapshot.size)
         result.warnings = kept.map { warnings(about: $0, replacedBy: label) } ?? []
+        result.removed = unfinished.output.space?.removed ?? []
+        if !result.removed.isEmpty {
+            result.warnings.append(
+                "deleted for lack of space, before the end of the retention: \(result.removed.joined(separator: ", "))"
+            )
+        }
         try thinOut(policy, &result)
         return result
     }

@@ -10,19 +10,25 @@ extension RetentionPolicy {
         return policy
     }()
 
+    /// Keeps only the newest intact snapshot of each history.
+    static let nothing: RetentionPolicy = {
+        var policy = RetentionPolicy()
+        policy.all = 0
+        policy.hourly = 0
+        policy.daily = 0
+        return policy
+    }()
+
     /// Selects the snapshots to delete.
     ///
     /// A snapshot expires only in favour of a newer, intact one of the same history: of the same hour, of the same day, or
     /// of any time once it is too old. So the last intact snapshot from before a recovery never expires.
-    /// - Parameters:
-    ///   - series: its newest snapshot must have been verified.
-    ///   - isIntact: verifies an earlier snapshot.
-    func expired(in series: SnapshotSeries, isIntact: (String) -> Bool = SnapshotFile.isIntact) -> [String] {
+    func expired(in series: SnapshotSeries, isNewestVerified: Bool = true) -> [String] {
         guard let newest = series.current?.label else { return [] }
         var kept = [(path: series.path, label: newest)]
-        var verdicts = [series.path: true]
+        var verdicts = isNewestVerified ? [series.path: true] : [:]
         func isVerified(_ path: String) -> Bool {
-            let verdict = verdicts[path] ?? isIntact(path)
+            let verdict = verdicts[path] ?? SnapshotFile.isIntact(path)
             verdicts[path] = verdict
             return verdict
         }

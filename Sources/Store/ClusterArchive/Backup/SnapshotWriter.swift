@@ -19,10 +19,13 @@ package final class SnapshotWriter {
     final class Output {
         let file: OpenFile
         private(set) var size = 0
+        /// Nil for a stream.
+        var space: BackupSpace?
 
         init(_ file: consuming OpenFile) { self.file = file }
 
         func write(_ bytes: ByteBuffer) throws {
+            try space?.take(bytes.readableBytes)
             try translated { try file.write(bytes.readableBytesView) }
             size += bytes.readableBytes
         }
