@@ -80,6 +80,25 @@ struct BackupTests {
             """)
     }
 
+    @Test func `The store of an outdated monitor does not replace a newer snapshot`() throws {
+        let cluster = try OwnCluster(["a"])
+        try cluster.waitForQuorum()
+        cluster.stop()
+        try cluster.shell("cp -a mon.a outdated")
+        try cluster.start()
+        try cluster.shell(
+            "for n in $(seq 20); do monctl config-key set later $n; done; monctl backup --to backup")
+        cluster.stop()
+        try cluster.shell("rm -r mon.a; mv outdated mon.a")
+        try cluster.start()
+        try cluster.waitForQuorum()
+        try cluster.shell(
+            """
+            if monctl backup --to backup 2> errors; then exit 1; fi
+            grep 'store is older' errors; monstore-tool backup ask config-key get later
+            """)
+    }
+
     @Test func `A link is followed, and a pipe gets a snapshot and nothing else`() throws {
         let provider = try SyncProvider(options: "")
         try provider.cluster.shell(

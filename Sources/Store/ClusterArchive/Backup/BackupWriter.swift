@@ -67,6 +67,7 @@ package final class BackupWriter {
                 .notAStore,
                 "cannot replace \(series.path): it is a backup of another cluster (\(fsid)); use a new file")
         }
+        try requireProgress(label)
         try afterStep(.written)
         try translated { try unfinished.output.file.sync() }
         try afterStep(.synced)
@@ -87,6 +88,18 @@ package final class BackupWriter {
         }
         try thinOut(policy, &result)
         return result
+    }
+
+    /// A monitor that has long been down still provides its store, and nobody contradicts it once the others are lost.
+    private func requireProgress(_ new: SnapshotLabel) throws {
+        guard let old = series.current?.label, new.isBehind(old), SnapshotFile.isIntact(series.path) else {
+            return
+        }
+        throw StoreError(
+            .notAStore,
+            "cannot replace \(series.path), which has Paxos version \(old.version): the monitor's store is older, and ends at \(new.version). "
+                + "If the other monitors are lost, recover from this backup; if the cluster was set back on purpose, rename the backup"
+        )
     }
 
     /// The fsid of the backup that is being replaced; nil if it is unreadable, which must not prevent a new one.

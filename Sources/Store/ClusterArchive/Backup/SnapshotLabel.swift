@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
@@ -32,6 +33,12 @@ package struct SnapshotLabel: Equatable, Sendable {
     package var isEncrypted: Bool { sealedKey.readableBytes > 0 }
     /// Whether this is the label at the end of a snapshot.
     package var isFinal: Bool { frameCount > 0 }
+
+    /// Whether this is an earlier state of the same history. A recovery, a rebuild and an offline edit all change the monmap.
+    func isBehind(_ other: SnapshotLabel) -> Bool {
+        let monMaps = [self, other].map { $0.marks.first { $0.service == StorePrefix.monMap } }
+        return version < other.version && edit == other.edit && monMaps[0] == monMaps[1]
+    }
 }
 
 extension SnapshotLabel {
