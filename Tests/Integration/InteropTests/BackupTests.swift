@@ -99,6 +99,16 @@ struct BackupTests {
             """)
     }
 
+    @Test(arguments: [
+        ("--keep-daily", "6M"), ("--keep", "6m"), ("--keep-daily", "12h"), ("--keep-hourly", "48s"),
+    ])
+    func `A retention that cannot be meant is refused`(option: String, value: String) throws {
+        let result = try Program.run(
+            Program.built("monctl"),
+            ["-c", "/dev/null", "-m", "127.0.0.1:1", "backup", "--to", "/nowhere/backup", option, value])
+        #expect(result.errorText.contains("\(option) '\(value)'"), "\(result.errorText)")
+    }
+
     @Test func `A link is followed, and a pipe gets a snapshot and nothing else`() throws {
         let provider = try SyncProvider(options: "")
         try provider.cluster.shell(

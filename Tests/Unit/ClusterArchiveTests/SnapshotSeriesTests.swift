@@ -83,6 +83,17 @@ import Testing
         #expect(try versions() == [6001, 5001, 4001, 3001, 2001, 1001])
     }
 
+    @Test(arguments: [365, -365])
+    func `One run with a wrong clock thins no recent snapshot`(days: Int) throws {
+        var store = SampleStore()
+        let start = Int(store.time.seconds)
+        for run in 0..<8 {
+            store.advance()
+            store.time.seconds = UInt32(start + run * 1200 + (run == 4 ? days * 86400 : 0))
+            #expect(try store.backUp(to: path).removed == [])
+        }
+    }
+
     @Test func `Only this cluster's snapshots under their own names expire`() throws {
         var store = SampleStore()
         var other = SampleStore()

@@ -39,11 +39,12 @@ import Testing
         #expect(TypedTime(text)?.end.description == end)
     }
 
-    @Test(arguments: [
-        ("90s", 90), ("1h30m", 5400), ("5min", 300), ("1 hour", 3600), ("2 days 1 h", 176_400),
-        ("1w", 604_800),
-    ])
-    func `A duration is parsed with its units`(_ text: String, _ seconds: UInt32) {
+    @Test(
+        arguments: [
+            ("90s", 90), ("1h30m", 5400), ("5min", 300), ("1 hour", 3600), ("2 days 1 h", 176_400),
+            ("1w", 604_800), ("1H30M", 5400), ("6M", nil), ("1y6M", nil),
+        ] as [(String, UInt32?)])
+    func `A duration is parsed with its units`(_ text: String, _ seconds: UInt32?) {
         #expect(TypedSpan.seconds(text) == seconds)
     }
 }

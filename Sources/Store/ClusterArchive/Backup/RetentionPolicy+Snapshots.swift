@@ -33,19 +33,38 @@ extension RetentionPolicy {
             return verdict
         }
         var expired: [String] = []
-        var age = Age(at: newest.time)
-        for snapshot in series.earlier {
+        let earlier = series.earlier.compactMap { snapshot -> (path: String, label: SnapshotLabel)? in
             guard let label = snapshot.label, label.fsid == newest.fsid, label.number < newest.number,
                 SnapshotSeries.parse(datedName: snapshot.path)?.time.seconds == label.time.seconds
-            else { continue }
-            age.goBack(to: label.time)
+            else { return nil }
+            return (snapshot.path, label)
+        }
+        let times = Self.withoutJumps([newest.time.seconds] + earlier.map(\.label.time.seconds))
+        var age = Age(at: UTime(seconds: times[0]))
+        for ((path, label), time) in zip(earlier, times.dropFirst()) {
+            age.goBack(to: UTime(seconds: time))
             let resolution = resolution(atAge: age.seconds)
             let isReplaced = kept.contains {
                 $0.label.history == label.history && resolution.merges($0.label.time, with: label.time)
                     && isVerified($0.path)
             }
-            if isReplaced { expired.append(snapshot.path) } else { kept.append((snapshot.path, label)) }
+            if isReplaced { expired.append(path) } else { kept.append((path, label)) }
         }
         return expired
+    }
+
+    /// Corrects single runs with a wrong clock, which would age every snapshot before them.
+    /// - Parameter times: the times of the runs, the last run first.
+    private static func withoutJumps(_ times: [UInt32]) -> [UInt32] {
+        guard times.count > 1 else { return times }
+        var corrected = times
+        // The median of three leaves an ordered series as it is.
+        for index in times.indices.dropFirst().dropLast() {
+            corrected[index] = times[(index - 1)...(index + 1)].sorted()[1]
+        }
+        // No later run has confirmed the newest time yet, so it advances no more than usual.
+        let usual = times.count > 2 ? Int(corrected[1]) - Int(corrected[2]) : 0
+        corrected[0] = min(times[0], UInt32(clamping: Int(corrected[1]) + max(3600, usual)))
+        return corrected
     }
 }

@@ -126,6 +126,8 @@ package enum TypedSpan {
 
     /// - Returns: nil for any other text, and where a number has no unit.
     package static func seconds(_ text: String) -> UInt32? {
+        // Ceph's schedules write months as M. Only after hours does it clearly mean minutes.
+        guard !text.contains(/^[^hH]*\d\s*M(?![A-Za-z])/) else { return nil }
         let text = text.lowercased().replacing(/(sec|min|hr)s/) { $0.1 }
         guard text.last(where: { $0 != " " })?.isLetter == true else { return nil }
         return (try? Timespan.seconds(text, wraps: false)).flatMap { UInt32(exactly: $0) }
