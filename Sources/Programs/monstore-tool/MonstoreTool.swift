@@ -58,7 +58,7 @@ struct MonstoreTool: ParsableCommand {
             Check.self, Summary.self, Ask.self, History.self, Get.self, DumpKeys.self, DumpPaxos.self,
             Dump.self, Diff.self, BlameCommand.self, Undelete.self, Plan.self, Report.self, DumpTrace.self,
             ShowVersions.self, Decode.self, List.self, ListCRC.self, Exists.self, CRC.self, GetSize.self,
-            StoreCRC.self, Stats.self, Histogram.self,
+            StoreCRC.self, Stats.self, Histogram.self, Snapshots.self,
         ]
     }
 

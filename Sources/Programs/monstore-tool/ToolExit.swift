@@ -4,6 +4,7 @@ import CephCluster
 import CephCommands
 import CephEncoding
 import CephPlacement
+import ClusterArchive
 import ClusterPlan
 import ClusterRecovery
 import Consensus
@@ -21,7 +22,7 @@ enum ToolExit {
     static func terminate(with error: any Error) -> Never {
         switch error {
         case let error as StoreError:
-            printError(error.description)
+            printError(error.description + alternatives(after: error))
             exit(status(of: error.kind))
         case let error as CephDecodingError:
             printError(error.description)
@@ -53,6 +54,14 @@ enum ToolExit {
         default:
             MonstoreTool.exit(withError: error)
         }
+    }
+
+    /// Names the intact snapshots next to a backup file that is damaged or missing.
+    private static func alternatives(after error: StoreError) -> String {
+        guard [.corruption, .notAStore].contains(error.kind), let path = StoreSettings.shared.path,
+            (try? SnapshotSeries(path))?.current?.isIntact != true
+        else { return "" }
+        return SnapshotSeries.alternatives(to: path).map { "; \($0)" } ?? ""
     }
 
     private static func status(of kind: StoreError.Kind) -> Int32 {

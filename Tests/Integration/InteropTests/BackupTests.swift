@@ -57,6 +57,10 @@ struct BackupTests {
             printf 'corrupt' | dd of=backup bs=1 seek=$(($(stat -c %s backup) / 2)) conv=notrunc
             if monstore-tool backup undelete config-key secret 2> notes; then exit 1; fi
             grep 'take a new snapshot' notes
+            if monstore-tool backup snapshots -f json > list; then exit 1; fi
+            jq -e 'map(.state) == ["corrupt", "intact"]' list
+            if monstore-tool backup check > notes 2>&1; then exit 1; fi
+            grep 'intact snapshots next to it are backup.2' notes
             mkdir root
             monstore-tool recover backup --root root --into root/ceph-a --dry-run > plan 2>&1
             grep -E 'backup.[0-9-]+T[0-9]+Z' plan
@@ -116,6 +120,7 @@ struct BackupTests {
             mkdir disk; ln -s disk/backup link
             monctl backup --to link; monctl config-key set later yes
             monctl backup --to link -f json --metrics-file metrics | jq -e '.earlier | length == 1'
+            monstore-tool link check > notes; grep 'only one of 2 was examined' notes
             test -L link; grep '^ceph_backup_last_success_timestamp_seconds{' metrics
             monctl backup --to - -f json | cat > piped; test ! -e ./-
             mkfifo fifo; cat fifo > from-fifo & monctl backup --to fifo; wait; test -p fifo

@@ -1,5 +1,7 @@
 import ArgumentParser
+import ByteText
 import CephCommon
+import ClusterArchive
 import ClusterRecovery
 import Consensus
 import FoundationEssentials
@@ -54,8 +56,21 @@ extension CheckReport {
             self = try CheckReport(of: store.directory)
             return
         }
-        self = try StoreChecker.check(store.openForReading(), start: { try Monitor.tryStart(on: $0) })
+        let report = try StoreChecker.check(store.openForReading(), start: { try Monitor.tryStart(on: $0) })
             .ofBackup
+        self = CheckReport(
+            Self.otherSnapshots(of: store.path, isCorrupt: report.count(.error) > 0), with: report)
+    }
+
+    private static func otherSnapshots(of path: String, isCorrupt: Bool) -> [Finding] {
+        guard let count = try? SnapshotSeries(reading: path).snapshots.count, count > 1 else { return [] }
+        let alternatives = isCorrupt ? SnapshotSeries.alternatives(to: path).map { "; \($0)" } : nil
+        return [
+            Finding(
+                .info, "snapshots",
+                "only one of \(count) was examined, and `monstore-tool \(Escape.shellWord(path)) snapshots` verifies the checksums of all"
+                    + (alternatives ?? ""))
+        ]
     }
 
     /// Writes one line for each finding, and a last one with the result.

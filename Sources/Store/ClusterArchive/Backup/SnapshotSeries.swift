@@ -18,6 +18,12 @@ package struct SnapshotSeries {
             label = try? SnapshotLabel.read(from: OpenFile(reading: path))?.label
             self.time = label?.time ?? time
         }
+
+        /// Reads the snapshot, and compares it with its checksums.
+        package var isIntact: Bool {
+            guard label == nil else { return SnapshotFile.isIntact(path) }
+            return (try? BackupStore(path: path)).map { $0.warning == nil } ?? false
+        }
     }
 
     /// The path of the newest snapshot, after any symlinks.
@@ -85,6 +91,19 @@ package struct SnapshotSeries {
         if let found = snapshots.first(where: { $0.time.seconds <= time.seconds }) { return found }
         let first = snapshots.map(\.time).min().map { "; the oldest is of \($0.toTheSecond) UTC" } ?? ""
         throw StoreError(.notAStore, "\(path) has no snapshot from before \(time.toTheSecond) UTC\(first)")
+    }
+
+    /// The advice for a backup file that cannot be read; nil if no other snapshot is intact.
+    package static func alternatives(to path: String) -> String? {
+        let others = (try? SnapshotSeries(parse(datedName: path)?.file ?? path))?.snapshots.filter {
+            $0.path != path
+        }
+        var intact: [String] = []
+        for snapshot in others ?? [] where intact.count < 3 && snapshot.isIntact {
+            intact.append(snapshot.path)
+        }
+        return intact.isEmpty
+            ? nil : "the newest intact snapshots next to it are \(intact.joined(separator: ", "))"
     }
 
     /// Reduces the results of a search to what a recovery needs of each series: its newest snapshot and, if that is
