@@ -24,6 +24,9 @@ spec:
       template:
         spec:
           restartPolicy: Never
+          # ceph-mon keeps a session for every address that has copied its store, and each pod would have a new one.
+          hostNetwork: true
+          dnsPolicy: ClusterFirstWithHostNet
           securityContext: {runAsUser: 64045, runAsGroup: 64045, runAsNonRoot: true, fsGroup: 64045}
           containers:
             - name: backup

@@ -87,6 +87,7 @@ groups:
       - alert: CephBackupTooOld
         expr: >-
           time() - (last_over_time(ceph_backup_last_success_timestamp_seconds[30d])
+          or ceph_backup_first_attempt_timestamp_seconds
           or kube_cronjob_status_last_successful_time{cronjob="ceph-backup"}
           or kube_cronjob_created{cronjob="ceph-backup"}) > 3 * 3600
         labels: {severity: warning}

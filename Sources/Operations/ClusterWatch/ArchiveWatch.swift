@@ -123,7 +123,7 @@ package final class ArchiveWatch: Sendable {
                 alerts: alerts.withLockedValue { $0 },
                 health: follower.outage == nil
                     ? pages.timeline.withLockedValue { $0.status(at: .infinity) } : nil,
-                size: Archive.size(of: settings.archive.path))
+                size: Archive.size(of: settings.archive.path), showsSubjects: audience.includes(request))
             return web.makeSucceededFuture(WebResponse(text))
         case "/healthz": return web.makeSucceededFuture(WebResponse("ok\n"))
         case "/readyz":

@@ -5,10 +5,12 @@ import StatusPage
 
 /// The follower's metrics in Prometheus's text format.
 enum FollowMetrics {
-    /// - Parameter health: the cluster's health; nil until the cluster log has reported it, and during an outage.
+    /// - Parameters:
+    ///   - health: the cluster's health; nil until the cluster log has reported it, and during an outage.
+    ///   - showsSubjects: whether the client may see the names of pools and clients.
     static func text(
         _ follower: FollowerStatus.State, hasRecentReply: Bool, alerts: AlertState, health: HealthStatus?,
-        size: UInt64
+        size: UInt64, showsSubjects: Bool
     ) -> String {
         var lines: [String] = []
         func add(_ name: String, _ help: String, counter: Bool = false, _ values: [String]) {
@@ -38,11 +40,10 @@ enum FollowMetrics {
             let number = health == .ok ? 0 : health == .warning ? 1 : 2
             add("health_status", "0 for HEALTH_OK, 1 for HEALTH_WARN, 2 for HEALTH_ERR.", [" \(number)"])
         }
-        add(
-            "alert", "1 for each active alert.",
-            alerts.open.values.filter(\.hasFired).map(\.alert).sorted { $0.id < $1.id }.map {
-                "{alert=\"\($0.kind.rawValue)\",subject=\"\(Escape.prometheusLabel($0.subject))\"} 1"
-            })
+        let active = alerts.open.values.filter(\.hasFired).map(\.alert).map {
+            "{alert=\"\($0.kind.rawValue)\",subject=\"\(showsSubjects ? Escape.prometheusLabel($0.subject) : "")\"} 1"
+        }
+        add("alert", "1 for each active alert.", Set(active).sorted())
         add(
             "alerts_total", "Number of times that each alert has fired.", counter: true,
             Alert.Kind.allCases.map { "{alert=\"\($0.rawValue)\"} \(alerts.counts[$0.rawValue] ?? 0)" })

@@ -57,6 +57,11 @@ struct Backup: AsyncParsableCommand {
         Terminal.isQuiet = quiet
         let style = try style
         let policy = try RetentionPolicy(keep: keep, hourly: keepHourly, daily: keepDaily)
+        // Without any metric, no alert would fire for a backup that has never succeeded.
+        if let metricsFile, !FileSystem.exists(metricsFile) {
+            try? FileSystem.replace(
+                metricsFile, with: BackupReport.metricsOfFirstAttempt(to: to).utf8, isPublic: true)
+        }
         // Monitors send their store only to other monitors.
         let cluster = try monctl.connection.clientConfiguration(as: "mon.")
         let isStream = try to == "-" || WriteTarget(to) == .stream

@@ -39,6 +39,16 @@ struct BackupReport {
         return formatter.text
     }
 
+    /// The metric that stands until the first success.
+    static func metricsOfFirstAttempt(to path: String) -> String {
+        """
+        # HELP ceph_backup_first_attempt_timestamp_seconds Time since which no backup has succeeded.
+        # TYPE ceph_backup_first_attempt_timestamp_seconds gauge
+        ceph_backup_first_attempt_timestamp_seconds{path="\(Escape.prometheusLabel(path))"} \(UTime.now.seconds)
+
+        """
+    }
+
     /// The metrics in Prometheus's text format.
     var metrics: String {
         let labels = "{fsid=\"\(label.fsid)\",path=\"\(Escape.prometheusLabel(path))\"}"

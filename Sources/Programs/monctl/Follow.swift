@@ -53,7 +53,10 @@ struct Follow: AsyncParsableCommand {
             "Serve the timeline page and /metrics at this address, such as 127.0.0.1:9289.",
             valueName: "host:port"))
     var listen: String?
-    @Flag(help: "Serve the page to other hosts too. It contains no keys or configuration.")
+    @Flag(
+        help:
+            "Serve the page, and the names in /metrics, to other hosts too. They contain no keys or configuration."
+    )
     var statusPage = false
     @Option(
         help: ArgumentHelp(

@@ -117,6 +117,8 @@ struct BackupTests {
         let provider = try SyncProvider(options: "")
         try provider.cluster.shell(
             """
+            if monctl backup --to disk/backup --metrics-file metrics; then exit 1; fi
+            grep '^ceph_backup_first_attempt_timestamp_seconds{' metrics
             mkdir disk; ln -s disk/backup link
             monctl backup --to link; monctl config-key set later yes
             monctl backup --to link -f json --metrics-file metrics | jq -e '.earlier | length == 1'
