@@ -55,6 +55,8 @@ struct JoiningTests {
         try cluster.wait(["health", "detail"], limit: 30) {
             $0.contains("MON_OLD_ADDRESS_IN_USE") && $0.contains("client.admin at 127.0.0.1")
         }
+        let doctor = try Program.run(Program.built("monctl"), ["-c", cluster.configuration, "doctor"])
+        #expect(!doctor.text.contains("monmap"), "\(doctor.text)")
         // A restarted monitor also listens at both addresses.
         cluster.stop("a")
         try cluster.start("a")

@@ -292,6 +292,7 @@ final class DiagnosisTests {
         for index in 1..<3 { reply(index, "peon", quorum: [1, 2]) }
         #expect(blamed == ["- other_monmap"])
         #expect(text.contains("has retired mon.b, mon.c") && !text.contains("fix,"))
+        #expect(!text.contains("disable"))
     }
 
     @Test func `a higher epoch from before a recovery retires nobody`() {
@@ -309,6 +310,19 @@ final class DiagnosisTests {
         addStore(0, Self.map(2, [0, 1]))
         addStore(2)
         #expect(blamed.filter { $0.hasPrefix("2") } == ["2 retired"])
+        #expect(!text.contains("disable"), "no quorum has confirmed the removal")
+    }
+
+    @Test func `a host that reaches no monitor does not claim that there is no quorum`() {
+        for index in 0..<3 { monitors[index].report = MonitorReport() }
+        #expect(text.contains("the quorum is unknown"))
+        #expect(!text.contains("shows no quorum"))
+    }
+
+    @Test func `a single survivor is told how to keep the OSDs running`() {
+        reply(0, "probing", quorum: [])
+        for index in 1..<3 { stop(index) }
+        #expect(text.contains("monmap --only"))
     }
 
     @Test func `a member of the quorum is never called stopped`() {

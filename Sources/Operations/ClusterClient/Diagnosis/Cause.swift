@@ -132,8 +132,10 @@ extension Cause {
             "do not start it on this store: disable any service for it, and move its data directory away. "
             + "To get the monitor back, add it again as a new one")
     static let tooFewMonitors = Cause(
-        code: "too_few_monitors", text: "has too few monitors left",
-        advice: "bring a majority back; if that is impossible, run 'monstore-tool recover --dry-run'")
+        code: "too_few_monitors", text: "reaches too few monitors for a quorum",
+        advice:
+            "bring a majority back. If the others are lost for good, follow docs/operating/monitors-are-dead.md: with a survivor of "
+            + "the last quorum, 'monmap --only' keeps the OSDs running; without one, you need 'recover'")
     static let monHostOutdated = Cause(
         code: "mon_host_outdated", text: "has no member of the quorum in mon_host",
         advice: "list all monitors in mon_host; until then, new clients and daemons on this host hang")

@@ -28,10 +28,11 @@ extension FaultRules {
         }
         guard !absent.isEmpty || !cluster.hasFullQuorum && !hasOtherCauses else { return [] }
         let evidence = ["no monitor reports a full quorum"] + absent.map { activity(of: monitors[$0]) }
-        return [
-            QuorumFinding(
-                .noQuorum, evidence.joined(separator: "; "), summary: "the cluster \(Cause.noQuorum.text)")
-        ]
+        let summary =
+            monitors.contains { $0.report.status != nil }
+            ? "the cluster \(Cause.noQuorum.text)"
+            : "no monitor has reported its state, so the quorum is unknown"
+        return [QuorumFinding(.noQuorum, evidence.joined(separator: "; "), summary: summary)]
     }
 
     private func activity(of monitor: ObservedMonitor) -> String {

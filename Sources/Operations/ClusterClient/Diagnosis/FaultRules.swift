@@ -91,9 +91,7 @@ struct FaultRules: Sendable {
                 ". \(cluster.holder) has not run since its monmap was edited; do not start it before you have compared the stores"
         } else if rival.monmap.epoch < newest.epoch {
             let retired = rival.monmap.mons.map(\.name).filter { !newest.contains($0) }
-            evidence +=
-                ". The newer monmap has retired mon.\(retired.joined(separator: ", mon.")); "
-                + "unless it was a mistake, stop and disable what it has retired"
+            evidence += ". The newer monmap has retired mon.\(retired.joined(separator: ", mon."))"
         }
         return QuorumFinding(.otherMonMap, evidence, summary: "the monitors have two different monmaps")
     }
@@ -106,7 +104,6 @@ struct FaultRules: Sendable {
             return nil
         }
         return QuorumFinding(
-            .tooFewMonitors, "\(running) of \(count) can be reached, and a quorum needs \(count / 2 + 1)",
-            summary: "the cluster \(Cause.tooFewMonitors.text)")
+            .tooFewMonitors, "\(running) of \(count) can be reached, and a quorum needs \(count / 2 + 1)")
     }
 }

@@ -83,11 +83,27 @@ struct MonitorSurvey: Sendable {
         }
         for local in host.monitors where local.addresses.isEmpty { add(local) }
         await pause.value
+        defer { identifyByReply() }
         guard isThorough else { return }
         let quorum = ClusterView(monitors, host).quorum
         async let report = QuorumReport.ask(quorum?.members ?? [], from: host)
         await observeAll(credentials)
         health = await report
+    }
+
+    /// A monitor may also reply at an address that the monmap lacks, as after a move. Its name then tells who it is.
+    private mutating func identifyByReply() {
+        guard let map = knownMonMaps.last else { return }
+        for index in monitors.indices.reversed() where monitors[index].name == nil {
+            guard let status = monitors[index].report.status, status.monmap.fsid == map.fsid,
+                status.monmap.mons == map.mons, map.contains(status.name)
+            else { continue }
+            if monitors.contains(where: { $0.name == status.name }) {
+                monitors.remove(at: index)
+            } else {
+                monitors[index].name = status.name
+            }
+        }
     }
 
     /// The authenticated monmaps of this cluster, and the local ones that are newer. The newest is last.

@@ -3,10 +3,21 @@ import ClusterRecovery
 import SystemSupport
 
 /// The next step for each finding. Offline edits of a monmap or a store are advised only here, and only without a live quorum.
+///
+/// No step removes or disables anything, unless a live quorum has confirmed the reason. Otherwise the advice is a page of the manual.
 struct Remedies: Sendable {
     let rules: FaultRules
     private var host: HostFacts { rules.host }
     private var cluster: ClusterView { rules.cluster }
+
+    private static let splitManual = "docs/operating/split-histories.md"
+
+    /// Whether an authenticated monitor reports a quorum that is a majority of the newest monmap.
+    private var hasConfirmedQuorum: Bool {
+        rules.monitors.contains {
+            $0.report.isAuthenticated && $0.report.status?.isInQuorum == true && cluster.isInQuorum($0)
+        }
+    }
 
     func advice(for finding: QuorumFinding) -> String {
         let monitor = finding.monitor.map { rules.monitors[$0] }
@@ -15,12 +26,16 @@ struct Remedies: Sendable {
         case (.storeCorrupt, let monitor?): return corruptionAdvice(monitor)
         case (.diskFull, let monitor?), (.storeMoved, let monitor?):
             return "\(finding.cause.advice). \(compactionAdvice(monitor))"
-        case (.otherMonMap, _):
-            let step =
-                cluster.hasLiveQuorum
-                ? "should be removed through the quorum, and added again as a new one"
-                : "needs the current monmap (--inject-monmap)"
-            return "\(finding.cause.advice); a monitor that has only missed changes \(step)"
+        case (.otherMonMap, _?) where hasConfirmedQuorum:
+            return
+                "\(finding.cause.advice); a monitor that has only missed changes should be removed through the quorum, and added again as a new one"
+        case (.otherMonMap, _): return "\(finding.cause.advice). Then follow \(Self.splitManual)"
+        case (.secondCluster, _):
+            return "keep all stores, and follow 'Two clusters with the same fsid' in \(Self.splitManual)"
+        case (.retired, let monitor?)
+        where !hasConfirmedQuorum || cluster.quorum?.monmap.mons.contains(where: monitor.is) != false:
+            return
+                "no quorum confirms this, so keep its store, and do not start it yet; see docs/operating/monitors-are-dead.md"
         default: return finding.ownAdvice ?? finding.cause.advice
         }
     }
@@ -42,7 +57,7 @@ struct Remedies: Sendable {
         if monitor.report.status?.isInQuorum == true {
             return "it is still in the quorum; follow the monitors' checks in 'ceph health detail'"
         }
-        if cluster.hasLiveQuorum {
+        if hasConfirmedQuorum {
             let advice = "replace the store with an empty one, which the monitor fills from the quorum"
             guard isFull(monitor) else {
                 return "\(advice). swift-ceph-mon usually does that itself when it starts"
