@@ -26,7 +26,7 @@ public final class DatabaseSnapshot: Sendable {
     package let hasOnlyObsoleteLogs: Bool
     /// The logs whose last record a power loss has filled with zeros, with the offset of that record.
     package let zeroFilledTails: [String: Int]
-    /// The hole in a log's padding at which the logs end, if there is one.
+    /// The hole at which the logs end, if there is one: in a log's padding, or in writes that were never synced.
     package let hole: LogHole?
     /// Which library wrote the store last.
     public let engine: DatabaseEngine
@@ -68,16 +68,25 @@ public final class DatabaseSnapshot: Sendable {
         try self.init(path: path, verifyChecksums: verifyChecksums, maximumTables: nil)
     }
 
+    /// Opens a store whose newest log may have a hole that a power loss has left.
+    package convenience init(path: String, verifyChecksums: Bool, isUnsynced: LogHole.Witness) throws {
+        try self.init(
+            path: path, verifyChecksums: verifyChecksums, maximumTables: nil, isUnsynced: isUnsynced)
+    }
+
     /// Opens a store whose lock the caller holds, so that no other process can change it.
     package convenience init(lockedPath path: String) throws {
         try self.init(path: path, verifyChecksums: true, maximumTables: nil, isLocked: true)
     }
 
     /// `maximumTables` stands in for the process's limit of open files.
-    init(path: String, verifyChecksums: Bool, maximumTables: Int?, isLocked: Bool = false) throws {
+    init(
+        path: String, verifyChecksums: Bool, maximumTables: Int?, isLocked: Bool = false,
+        isUnsynced: LogHole.Witness = { _ in false }
+    ) throws {
         let directory = try OpenDirectory(path: path)
         let opener = StoreOpener(directory, maximumTables: maximumTables, isLocked: isLocked)
-        let (store, logContents) = try Self.read(opener, directory)
+        let (store, logContents) = try Self.read(opener, directory, isUnsynced: isUnsynced)
         memTable = logContents.table
         logs = logContents.files
         zeroFilledTails = logContents.zeroFilledTails
@@ -117,13 +126,13 @@ public final class DatabaseSnapshot: Sendable {
     /// Opens the files and reads the logs. Everything is read again if a writer may have interfered: RocksDB can rename an
     /// obsolete log and overwrite it, and a record that is replacing a log's padding looks corrupt until it is complete.
     private static func read(
-        _ opener: StoreOpener, _ directory: OpenDirectory
+        _ opener: StoreOpener, _ directory: OpenDirectory, isUnsynced: LogHole.Witness
     ) throws -> (StoreFiles, LogContents) {
         var suspect: String?
         var suspectedCorruption: String?
         for _ in 0..<mostTries {
             let store = try opener.open()
-            let result = Result { try LogContents(store.logs, in: directory) }
+            let result = Result { try LogContents(store.logs, in: directory, isUnsynced: isUnsynced) }
             let isOverwritten = try store.logs.contains { try directory.hasRenamed($0.file, from: $0.name) }
             if isOverwritten { continue }
             if case .failure(let error as DatabaseReaderError) = result, error.kind == .corruption,

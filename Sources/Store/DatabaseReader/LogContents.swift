@@ -33,7 +33,7 @@ struct LogContents {
     /// Reads the logs, newest first. A log is final once a newer one exists, so this order cannot miss a
     /// change that precedes one found in the newest log.
     /// - Parameter logs: the logs in ascending order of number.
-    init(_ logs: [StoreFiles.Log], in directory: OpenDirectory) throws {
+    init(_ logs: [StoreFiles.Log], in directory: OpenDirectory, isUnsynced: LogHole.Witness) throws {
         var total = 0
         var following: Part?
         for log in logs.reversed() {
@@ -47,7 +47,7 @@ struct LogContents {
             // Reserve all space at once, because a growing buffer needs twice the memory whenever it is
             // reallocated.
             try table.reserve(size, for: log.file.displayName)
-            let part = try read(log, size: size)
+            let part = try read(log, size: size) { following == nil && isUnsynced($0) }
             try Self.requireNoGap(part, following)
             if part.isZeroFilled { zeroFilledTails[log.name] = part.cutOff }
             if following == nil { hole = hole ?? part.hole }
@@ -69,7 +69,7 @@ struct LogContents {
             reason: "\(firstSequence - flushed - 1) changes are missing before the oldest write-ahead log")
     }
 
-    private func read(_ log: StoreFiles.Log, size: Int) throws -> Part {
+    private func read(_ log: StoreFiles.Log, size: Int, isUnsynced: LogHole.Witness) throws -> Part {
         var replay = WriteBatchReplay(table: table, file: log.file.displayName)
         let file = LogFile(log.file, number: log.number, limit: size)
         var hole: LogHole?
@@ -77,7 +77,7 @@ struct LogContents {
             try file.forEachRecord { try replay.apply($0, at: $1) }
         } catch let error as DatabaseReaderError {
             hole = try LogHole(causing: error, in: file, named: log.name, after: replay.lastSequence)
-            guard hole?.isOldPadding == true else { throw error }
+            guard let hole, hole.isOldPadding || isUnsynced(hole) else { throw error }
         }
         return Part(
             name: log.file.displayName, size: size, firstSequence: replay.firstSequence,

@@ -4,6 +4,9 @@
 package struct LogHole: Sendable {
     private static let sectorSize = 512
 
+    /// Returns whether a record of the synced writes shows that none of them is in or after a hole.
+    package typealias Witness = (LogHole) -> Bool
+
     package let name: String
     package let number: UInt64
     /// The end of the last intact record before the hole.
@@ -13,27 +16,6 @@ package struct LogHole: Sendable {
     /// Whether the hole is padding that a write has not replaced yet: it is in the last block of a padded log, and begins where
     /// a record ends, within a sector that is otherwise intact. A bad sector leaves no such hole, so it ends the log.
     package let isOldPadding: Bool
-
-    /// Examines a database's newest log that is not empty.
-    /// - Returns: nil if the log is intact, or is corrupt in another way.
-    package static func find(in database: String) throws -> LogHole? {
-        let directory = try OpenDirectory(path: database)
-        let logs = try directory.names().compactMap { name in FileNames.logNumber(name).map { ($0, name) } }
-        for (number, name) in logs.sorted(by: >) {
-            guard let file = try directory.openIfPresent(name), case let size = try file.currentSize(),
-                size > 0
-            else { continue }
-            var replay = WriteBatchReplay(table: MemTable(), file: file.displayName)
-            let log = LogFile(file, number: number, limit: size)
-            do {
-                try log.forEachRecord { try replay.apply($0, at: $1) }
-                return nil
-            } catch let error as DatabaseReaderError where error.kind == .corruption {
-                return try LogHole(causing: error, in: log, named: name, after: replay.lastSequence)
-            }
-        }
-        return nil
-    }
 
     /// - Parameter log: a log whose reading has ended with `error`.
     /// - Returns: nil if the error has another cause.

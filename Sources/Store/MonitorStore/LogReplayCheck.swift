@@ -23,8 +23,26 @@ package struct LogReplayCheck {
     /// Truncates each log at a last record whose end a power loss replaced with zeros. A paranoid engine
     /// would report that record as corrupt.
     func trimTornTails() throws {
+        if SyncedWrites(beside: path) != nil {
+            _ = try snapshot.snapshot.hole?.keepTail(
+                of: path, in: FileSystem.parent(of: FileSystem.absolute(path)))
+        }
         for (name, offset) in snapshot.snapshot.zeroFilledTails {
             try translated { try FileSystem.truncate("\(path)/\(name)", to: Int(offset)) }
         }
+    }
+}
+
+extension LogHole {
+    /// Copies the rest of the log into the data directory. After a power loss, `store_synced` may not know the last syncs, so those
+    /// bytes are never just dropped.
+    /// - Returns: the path of the copy.
+    package func keepTail(of database: String, in dataDirectory: String) throws -> String {
+        let kept = "\(dataDirectory)/unsynced_tail"
+        try translated {
+            try FileSystem.replace(
+                kept, with: FileSystem.contents(of: "\(database)/\(name)", limit: .max).dropFirst(intactSize))
+        }
+        return kept
     }
 }

@@ -16,7 +16,9 @@ public final class SnapshotStore: KeyValueReader {
     public init(path: String, verifyChecksums: Bool = true) throws {
         try MoveRecord.refuse(path)
         do {
-            snapshot = try DatabaseSnapshot(path: path, verifyChecksums: verifyChecksums)
+            snapshot = try DatabaseSnapshot(path: path, verifyChecksums: verifyChecksums) { hole in
+                SyncedWrites(beside: path)?.precede(hole) ?? false
+            }
         } catch let error as DatabaseReaderError {
             throw StoreError(error)
         }

@@ -9,6 +9,9 @@ extension StoreExchange {
     /// Creates the new database from the files of a closed one, which stays as it is.
     package func linkTables(of source: String) throws {
         try makeNewDatabase(from: source) { $0.hasSuffix(".ldb") || $0.hasSuffix(".sst") }
+        // The record that shows a hole to be harmless is valid only for the original files. The log is a copy.
+        guard let hole = (try? SnapshotStore(path: source))?.snapshot.hole else { return }
+        try translated { try FileSystem.truncate("\(newDatabase)/\(hole.name)", to: hole.intactSize) }
     }
 
     private func makeNewDatabase(from source: String, linking isLinked: (String) -> Bool) throws {

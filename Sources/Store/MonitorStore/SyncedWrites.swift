@@ -1,4 +1,5 @@
 import DatabaseReader
+import SystemSupport
 
 /// The contents of `store_synced`: how far a database's writes were durable when the monitor last synced it.
 ///
@@ -22,6 +23,11 @@ package struct SyncedWrites {
         log = numbers.dropFirst().first { $0 != 0 }
     }
 
+    /// Reads the record in the data directory of a database.
+    init?(beside database: String) {
+        self.init(in: FileSystem.parent(of: FileSystem.absolute(database)), database: database)
+    }
+
     /// Describes the synced writes that a database has lost; nil if it has them all.
     /// - Parameter files: a snapshot that was taken after this record was read.
     package func loss(in files: DatabaseSnapshot) -> String? {
@@ -36,7 +42,7 @@ package struct SyncedWrites {
     }
 
     /// Whether every synced write comes before a hole.
-    package func precede(_ hole: LogHole) -> Bool {
+    func precede(_ hole: LogHole) -> Bool {
         if let lastBeforeHole = hole.lastSequence { return sequence <= lastBeforeHole }
         return (log ?? 0) < hole.number
     }

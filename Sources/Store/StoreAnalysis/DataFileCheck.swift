@@ -127,7 +127,7 @@ extension StoreChecker {
             guard let directory else { return nil }
             let synced = directory.path.flatMap { SyncedWrites(in: $0, database: directory.database) }
             // Other checks report a database that cannot be opened.
-            guard let files = try? DatabaseSnapshot(path: directory.database) else { return nil }
+            guard let files = try? SnapshotStore(path: directory.database).snapshot else { return nil }
             if !files.hasLostLog, let loss = synced?.loss(in: files) {
                 let advice =
                     "start the monitor while the others have a quorum, and it copies their store; "

@@ -88,6 +88,11 @@ package struct StoreChecker {
             release = max(.pacific, storedRelease)
             isRebuilt = try reader.monMapOfRebuild() != nil
             for finding in files?.findings(release: storedRelease) ?? [] { list.add(finding) }
+            if let hole = (reader as? SnapshotStore)?.snapshot.hole {
+                list.add(
+                    .info, "store.db/\(hole.name)",
+                    "ends with an incomplete write at byte \(hole.intactSize); the rest was not examined")
+            }
             try scanValues()
             let replay = try checkPaxos()
             try checkMonitor()

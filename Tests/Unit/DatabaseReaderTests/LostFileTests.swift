@@ -78,12 +78,15 @@ import Testing
 
     @Test(arguments: [0, 1] as [UInt8])
     func `a sector of zeros before more records is a hole, and other bytes are not`(filler: UInt8) throws {
-        #expect(try LogHole.find(in: directory.path) == nil)
+        func findHole() -> LogHole? {
+            try? DatabaseSnapshot(path: directory.path, verifyChecksums: true) { _ in true }.hole
+        }
+        #expect(findHole() == nil)
         let name = try file(".log")
         var log = directory.read(name)
         log.replaceSubrange(3584..<4096, with: [UInt8](repeating: filler * 2, count: 512))
         directory.write(log, to: name)
-        let hole = try LogHole.find(in: directory.path)
+        let hole = findHole()
         #expect(hole?.intactSize == (filler == 0 ? 3072 : nil))
         #expect(hole?.lastSequence == (filler == 0 ? 13 : nil))
     }

@@ -67,6 +67,24 @@ struct PaddedLogTests {
     }
 
     @Test(arguments: StoreEngine.allCases)
+    func `the tools end a log where the monitor does, and keep its rest`(engine: StoreEngine) throws {
+        let store = try PaddedStore(engine)
+        try store.write(bytes: 700)
+        try store.write(bytes: 3000, sync: false)
+        var log = try store.log()
+        store.close()
+        log.resetBytes(in: 3 * Self.sectorSize..<4 * Self.sectorSize)
+        try store.replaceLog(with: log)
+        let tool = Program.built("monstore-tool")
+        let listing = try Program.run(tool, [store.database, "list"])
+        try #require(listing.status == 0, "\(listing.errorText)")
+        #expect(try store.checkFindings() == [])
+        #expect(
+            try Program.run(tool, [store.database, "set", "a", "b", "ver", "1", "--no-undo"]).status == 0)
+        #expect(FileSystem.exists("\(store.database)/../unsynced_tail"))
+    }
+
+    @Test(arguments: StoreEngine.allCases)
     func `a copy that a write has overtaken is an intact earlier state`(engine: StoreEngine) throws {
         let store = try PaddedStore(engine)
         try store.write(bytes: 700)

@@ -56,7 +56,7 @@ enum WayBack: Equatable {
 
     /// Version 0.11.0 applied compressions that ceph-mon lacks, and their files stay until they are rewritten.
     private static func compressionObstacle(in directory: String) -> String? {
-        guard let snapshot = try? DatabaseSnapshot(path: "\(directory)/store.db") else { return nil }
+        guard let snapshot = try? SnapshotStore(path: "\(directory)/store.db").snapshot else { return nil }
         let remedy = "stop the monitor and run 'monstore-tool \(Escape.shellWord(directory)) compact'"
         if let compression = snapshot.compressionThatCephLacks {
             return "cannot read the tables that are compressed with \(compression); \(remedy)"

@@ -15,9 +15,9 @@ enum StoreVerification {
 
     /// A hole in writes that were not synced, and so not acknowledged, when the power failed or the log was copied.
     static func unsyncedTail(of directory: MonitorDirectory, in dataDirectory: String) -> LogHole? {
-        guard let hole = try? LogHole.find(in: directory.database) else { return nil }
+        guard let files = try? SnapshotStore(path: directory.database).snapshot else { return nil }
         let synced = SyncedWrites(in: dataDirectory, database: directory.database)
-        return synced?.precede(hole) ?? hole.isOldPadding ? hole : nil
+        return synced?.loss(in: files) == nil ? files.hole : nil
     }
 
     /// Cuts off the log at an unsynced tail. The bytes are kept in the data directory.
@@ -25,9 +25,8 @@ enum StoreVerification {
     static func trim(at hole: LogHole, of directory: MonitorDirectory, in dataDirectory: String) throws
         -> String
     {
-        let (path, kept) = ("\(directory.database)/\(hole.name)", "\(dataDirectory)/unsynced_tail")
-        try MonitorDataDirectory.write(
-            FileSystem.contents(of: path, limit: .max).dropFirst(hole.intactSize), to: kept)
+        let path = "\(directory.database)/\(hole.name)"
+        let kept = try hole.keepTail(of: directory.database, in: dataDirectory)
         try FileSystem.truncate(path, to: hole.intactSize)
         return
             "\(path) has an incomplete, unsynced write at byte \(hole.intactSize); moved the rest of the log to \(kept)"
