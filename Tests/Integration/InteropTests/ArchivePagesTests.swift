@@ -19,7 +19,7 @@ struct ArchivePagesTests {
         "allow *", "ceph osd down", "cp -a", "mapbench archive", "monctl follow", "rados export",
         "rbd export",
         "entity osd.N exists but key does not match", "failed to fetch mon config",
-        "perhaps on the other side", "unobserved FROM TO",
+        "not read", "perhaps on the other side", "unobserved FROM TO",
     ]
     /// The cluster of this test runs 16.2 without a manager, and so lacks these commands.
     private static let unavailable: Set = [
@@ -33,7 +33,7 @@ struct ArchivePagesTests {
     init() throws {
         host = try ManualHost(pages: [
             "docs/operating/archive.md", "docs/operating/archive-watch.md",
-            "docs/operating/monitors-are-dead.md",
+            "docs/operating/monitors-are-dead.md", "docs/operating/split-histories.md",
         ])
         host.substitutions = [
             "/root/passphrase": "passphrase", "/tmp/maps": "/run/maps", "--at 2h": "--at 1s",
@@ -248,7 +248,7 @@ struct ArchivePagesTests {
 
     private func recoverFromArchive() throws {
         try host.shell("rm -r /var/lib/ceph/mon/ceph-a/store.db")
-        try host.run("monstore-tool recover", typing: "y", prints: Self.archive, "mon.a has a quorum")
+        try host.run("recover \(Self.archive)", typing: "y", prints: Self.archive, "mon.a has a quorum")
         try expectRecoveredCluster()
         // The follower starts a new segment, and extracts the events of the old one.
         try host.run("systemctl enable --now ceph-archive")

@@ -33,7 +33,7 @@ extension Rescue {
                 meaning:
                     "\(Self.names(of: osds)) may have been down at that time, and could serve old data. These OSDs are kept out: "
                     + "their keys have no capabilities in the new store. To let them in after the others, see "
-                    + "'OSDs that have missed lost osdmaps' in docs/operating/monitors-are-dead.md",
+                    + "'OSDs that have missed lost osdmaps' in docs/operating/split-histories.md",
                 commands: markDownCommand(for: osds))
         ]
     }

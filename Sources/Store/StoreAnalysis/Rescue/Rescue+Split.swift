@@ -90,7 +90,7 @@ extension Rescue {
         ]
     }
 
-    static let keepOutManual = "'OSDs that are kept out' in docs/operating/monitors-are-dead.md"
+    static let keepOutManual = "'OSDs that are kept out' in docs/operating/split-histories.md"
 
     private static let keepOutNotice =
         "these OSDs are kept out, because an OSD of another history would delete pools and mix up objects. Their keys have no "
