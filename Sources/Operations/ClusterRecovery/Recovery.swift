@@ -72,7 +72,7 @@ package final class Recovery {
         opener = SourceOpener(context, scratch: scratch)
         target = RecoveryTarget(path: try Self.newestMonitor(of: directories, opener))
         found.keepCluster(of: target.path)
-        found.setStoresAside()
+        found.setStoresAside(except: target.path)
         self.found = found
         remote = RemoteHosts(scratch, report: context.report)
     }
@@ -108,6 +108,7 @@ package final class Recovery {
         // HOST:/PATH is known only once that host or its bundle has been read.
         let elsewhere = paths.filter { $0.contains(":/") && !FileSystem.exists($0) }
         for path in paths where !elsewhere.contains(path) { try add(path) }
+        // A data directory outside the standard locations has not been found.
         if target.hasStore { found.add(HostSearch(given: target.path)) }
         try requireStoppedMonitor()
         if !settings.allowsRunningOSDs { try found.requireStoppedOSDs(deployment) }

@@ -20,6 +20,28 @@ struct RecoverCommandTests {
             """)
     }
 
+    @Test func `The store from before a recovery is no split, although its osdmaps are trimmed`() throws {
+        let trimming = [
+            "mon_min_osdmap_epochs = 2", "paxos_service_trim_min = 1", "mon_osd_force_trim_to = 5",
+            "mon_tick_interval = 1",
+        ]
+        let cluster = try OwnCluster(["a"], options: trimming.joined(separator: "\n"))
+        try cluster.waitForQuorum()
+        try cluster.shell("monctl osd new 00000000-0000-4000-8000-000000000001")
+        cluster.stop()
+        try cluster.shell("\(recover) --no-start")
+        try cluster.start()
+        try cluster.shell(
+            """
+            for round in 1 2 3 4; do monctl osd set noout; monctl osd unset noout; done
+            timeout 60 sh -c 'while monctl osd dump 3; do sleep 0.2; done' > /dev/null
+            """)
+        cluster.stop()
+        let plan = try cluster.shell("\(recover) mon.a/store.db.before-recovery-1 --side mon.a --dry-run")
+        #expect(plan.contains("not on the side that you have chosen"), "\(plan)")
+        #expect(!plan.lowercased().contains("kept out"), "\(plan)")
+    }
+
     @Test func `A file system that had no MDS yet gets no new rank after a recovery`() throws {
         let cluster = try OwnCluster(["a"])
         try cluster.waitForQuorum()

@@ -1,5 +1,4 @@
 import Foundation
-import MonitorStore
 import TestSupport
 import Testing
 
@@ -39,22 +38,6 @@ import Testing
         #expect(
             try Tool.run(store, "monmap", "--move", "a=10.0.0.7", "--yes").status
                 == (change[0] == "rm" ? 0 : 65))
-    }
-
-    @Test func `A store from before the oldest osdmap is no split, and keeps no OSD out`() throws {
-        let early = try SmallStore.copy(in: directory, as: "early")
-        try StagedOSDs().truncate(early, to: 5)
-        // The edit makes it another side, like the store that a recovery keeps.
-        try Tool.run(early, "set", "monmap", "latest", "ver", "1", "--no-undo")
-        var trim = StoreTransaction()
-        for epoch in 1...9 {
-            for key in ["\(epoch)", "full_\(epoch)"] { trim.erase(StoreKey("osdmap", key)) }
-        }
-        trim.put(.firstCommitted("osdmap"), version: 10)
-        try MonitorDirectory(path: store).open().apply(trim)
-        let plan = try recover(early, "--side", store, "--dry-run")
-        #expect(plan.text.contains("not on the side that you have chosen"), "\(plan.text)\(plan.errorText)")
-        #expect(!plan.text.lowercased().contains("kept out"), "\(plan.text)")
     }
 
     @Test func `A syncing store is not called corrupt`() throws {

@@ -82,7 +82,7 @@ final class RescueClaimTests {
     @Test func `the first data pool is the one that the file system was created with, not the oldest`() throws
     {
         try tag([1: "data"], for: "shared")
-        #expect(try loss("'shared'").commands.last == "ceph fs add_data_pool shared rbd")
+        #expect(try loss("pools of file system 'shared'").commands.last == "ceph fs add_data_pool shared rbd")
         inputs.old = []
         #expect(
             try loss("'shared'").commands.first

@@ -81,10 +81,10 @@ struct HostSearch {
 
     var isEmpty: Bool { stores.isEmpty && seen.isEmpty && osds.isEmpty && keyrings.isEmpty }
 
-    /// Keeps the stores as sources that were only seen, for a host that the operator has not named.
-    mutating func setStoresAside() {
-        seen = stores + seen
-        stores = []
+    /// Turns the stores of other monitors into sources that were only seen, for a host that the operator has not named.
+    mutating func setStoresAside(except own: String) {
+        seen = stores.filter { $0 != own } + seen
+        stores.removeAll { $0 != own }
     }
 
     mutating func add(_ other: HostSearch) {
