@@ -91,7 +91,8 @@ struct BackupTests {
         try cluster.shell("cp -a mon.a outdated")
         try cluster.start()
         try cluster.shell(
-            "for n in $(seq 20); do monctl config-key set later $n; done; monctl backup --to backup")
+            "for n in $(seq 20); do monctl config-key set later $n; done; monctl mon set-weight a 5; monctl backup --to backup"
+        )
         cluster.stop()
         try cluster.shell("rm -r mon.a; mv outdated mon.a")
         try cluster.start()

@@ -20,13 +20,13 @@ package struct UnreadSource {
     )
         -> [UnreadSource]
     {
-        // An operator who names one snapshot has chosen among the series.
-        let named = Set(
-            found.stores.flatMap { [$0, SnapshotSeries.parse(datedName: $0)?.file ?? $0] }.map(identity))
-        let furthest = found.stores.filter(BackupFile.isBackup).compactMap {
-            try? SnapshotSeries($0).furthest?.path
+        // An operator who names a dated snapshot has chosen among its series.
+        let series = found.stores.compactMap { SnapshotSeries.parse(datedName: $0)?.file }.map(identity)
+        let named = found.stores.map(identity)
+        let paths = (found.seen + kept).filter { path in
+            !named.contains(identity(path))
+                && !series.contains(identity(SnapshotSeries.parse(datedName: path)?.file ?? path))
         }
-        let paths = (found.seen + kept + furthest).filter { !named.contains(identity($0)) }
         guard !paths.isEmpty else { return [] }
         let read = found.stores.map { Position(of: $0, context) }
         let clusters = read.compactMap(\.cluster) + found.osds.compactMap(\.cluster)

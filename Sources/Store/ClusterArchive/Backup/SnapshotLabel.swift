@@ -1,4 +1,3 @@
-import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
@@ -34,10 +33,13 @@ package struct SnapshotLabel: Equatable, Sendable {
     /// Whether this is the label at the end of a snapshot.
     package var isFinal: Bool { frameCount > 0 }
 
-    /// Whether this is an earlier state of the same history. A recovery, a rebuild and an offline edit all change the monmap.
+    /// Whether this snapshot has fewer commits, and nothing that is newer. After a recovery or a rebuild, the Paxos version may be
+    /// lower too, but the monmap or the osdmap soon has a higher epoch.
     func isBehind(_ other: SnapshotLabel) -> Bool {
-        let monMaps = [self, other].map { $0.marks.first { $0.service == StorePrefix.monMap } }
-        return version < other.version && edit == other.edit && monMaps[0] == monMaps[1]
+        version < other.version
+            && marks.allSatisfy { own in
+                other.marks.contains { $0.service == own.service && $0.version >= own.version }
+            }
     }
 }
 
