@@ -118,7 +118,9 @@ struct Backup: AsyncParsableCommand {
     ) async throws
         -> BackupReport
     {
-        let writer = try BackupWriter(path: to, encryption, time: UTime.now)
+        let writer = try BackupWriter(path: to, encryption, time: UTime.now) {
+            Terminal.note("warning: \($0)")
+        }
         let copy = try await download(cluster, into: writer.append)
         Terminal.progress("verifying the snapshot", whileIdle: true)
         let result = try writer.finish(version: copy.version, time: UTime.now, keeping: policy)

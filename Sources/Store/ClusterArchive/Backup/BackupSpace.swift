@@ -8,9 +8,12 @@ final class BackupSpace {
     private var spare: SpareSpace
     /// The snapshots for which a newer, intact one of the same history exists.
     private lazy var dispensable = Set(RetentionPolicy.nothing.expired(in: series, isNewestVerified: false))
+    private let warn: (String) -> Void
     private(set) var removed: [String] = []
 
-    init(for series: SnapshotSeries) {
+    /// - Parameter warn: is told of each deletion at once, because the run may still fail.
+    init(for series: SnapshotSeries, warn: @escaping (String) -> Void) {
+        self.warn = warn
         self.series = series
         spare = SpareSpace(in: FileSystem.parent(of: series.path))
     }
@@ -31,6 +34,7 @@ final class BackupSpace {
         dispensable.remove(path)
         removed.append(path)
         spare.bytes += size
+        warn("deleted \(path) before its time, for lack of space")
     }
 
     /// The snapshot whose removal leaves the shortest gap for its age, so that the rest still reach far back.

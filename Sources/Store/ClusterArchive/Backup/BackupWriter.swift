@@ -31,8 +31,13 @@ package final class BackupWriter {
     var afterStep: (Step) throws -> Void = { _ in }
 
     /// Starts a snapshot. Only the owner may read it, because it contains all keys of the cluster.
-    /// - Parameter path: a backup, or an unused name.
-    package init(path: String, _ encryption: SnapshotWriter.Encryption? = nil, time: UTime) throws {
+    /// - Parameters:
+    ///   - path: a backup, or an unused name.
+    ///   - warn: is told of each snapshot that is deleted for lack of space.
+    package init(
+        path: String, _ encryption: SnapshotWriter.Encryption? = nil, time: UTime,
+        warn: @escaping (String) -> Void = { _ in }
+    ) throws {
         let path = try translated { try WriteTarget.replaceable(path) }
         unfinished = try Unfinished(for: path)
         series = try SnapshotSeries(path)
@@ -50,7 +55,7 @@ package final class BackupWriter {
             to: unfinished.output, encryption, time: time, number: (labels.map(\.number).max() ?? 0) &+ 1,
             after: labels.first(where: \.isFinal))
         // The first label is not counted, so that a run that reaches no monitor deletes nothing.
-        unfinished.output.space = BackupSpace(for: series)
+        unfinished.output.space = BackupSpace(for: series, warn: warn)
     }
 
     /// Adds a chunk of the copy.
@@ -81,11 +86,6 @@ package final class BackupWriter {
         var result = Result(label: label, size: snapshot.size)
         result.warnings = kept.map { warnings(about: $0, replacedBy: label) } ?? []
         result.removed = unfinished.output.space?.removed ?? []
-        if !result.removed.isEmpty {
-            result.warnings.append(
-                "deleted for lack of space, before the end of the retention: \(result.removed.joined(separator: ", "))"
-            )
-        }
         try thinOut(policy, &result)
         return result
     }
