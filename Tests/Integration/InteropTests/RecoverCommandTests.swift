@@ -27,12 +27,14 @@ struct RecoverCommandTests {
         ]
         let cluster = try OwnCluster(["a"], options: trimming.joined(separator: "\n"))
         try cluster.waitForQuorum()
-        try cluster.shell("monctl osd new 00000000-0000-4000-8000-000000000001")
+        try cluster.shell(
+            "monctl osd new 00000000-0000-4000-8000-000000000001; monctl config-key set early 1")
         cluster.stop()
         try cluster.shell("\(recover) --no-start")
         try cluster.start()
         try cluster.shell(
             """
+            monctl config-key rm early
             for round in 1 2 3 4; do monctl osd set noout; monctl osd unset noout; done
             timeout 60 sh -c 'while monctl osd dump 3; do sleep 0.2; done' > /dev/null
             """)

@@ -149,6 +149,13 @@ import Testing
         #expect(result.text.contains("systemctl start ceph-osd.target"), "\(result.text)")
     }
 
+    @Test func `A recovery can be repeated with the same command`() throws {
+        for _ in 0..<2 {
+            let result = try recover(SmallStore.path, "--yes")
+            #expect(result.status == 0, "\(result.text)\(result.errorText)")
+        }
+    }
+
     @Test func `A killed recovery leaves no directory`() throws {
         // The stand-in for ssh runs while the scratch directory exists, and kills the tool, which is its parent.
         let killed = try recover("--hosts", "b", "--ssh", "sh -c 'kill -KILL $PPID'")

@@ -37,6 +37,13 @@ import Testing
         try MonitorDirectory(path: path).open(options: StoreOptions()).apply(transaction)
     }
 
+    /// Gives a store something that a store recovered from the fixture lacks.
+    private func addConfigKey(to path: String) throws {
+        var transaction = StoreTransaction()
+        transaction.put("mon_config_key", "later", version: 1)
+        try MonitorDirectory(path: path).open(options: StoreOptions()).apply(transaction)
+    }
+
     private func lastCommitted(in path: String) throws -> UInt64 {
         try #require(try SnapshotStore(path: "\(path)/store.db").version("paxos", "last_committed"))
     }
@@ -114,6 +121,7 @@ import Testing
         let first = try makeRecovery()
         _ = try first.apply(first.makePlan())
         let other = try addStore("ceph/mon/ceph-c")
+        try addConfigKey(to: other)
         // Any message is recorded as an issue.
         #expect(throws: UnchosenSides.self) { try makeRecovery(naming: other).makePlan() }
     }
@@ -125,6 +133,7 @@ import Testing
         settings.members = ["b=10.0.0.2,c=10.0.0.3"]
         let split = try makeRecovery()
         _ = try split.apply(split.makePlan())
+        try addConfigKey(to: own)
         settings.dataDirectory = own
         settings.members = []
         settings.side.sources = [own]

@@ -8,7 +8,8 @@ import NIOCore
 /// Decides whether one store is a later state of another. Every tool that chooses among stores relies on this type.
 ///
 /// A recovery or an offline edit of the monmap starts a new history, in which the number of commits means nothing. A copy
-/// that runs apart from its cluster does so too, and only its records show that. Histories have no order.
+/// that runs apart from its cluster does so too, and only its records show that. Histories have no order, except that a recovered
+/// store follows one that it contains in full.
 package final class StoreLineage {
     package enum Succession {
         /// The Paxos log has the older store's last commit.
@@ -59,7 +60,9 @@ package final class StoreLineage {
         guard other.profile.lastCommitted == profile.lastCommitted || !other.holdsLastCommit(of: self) else {
             return nil
         }
-        guard sharesOrigin(with: other), !conflicts(with: other), !other.conflicts(with: self) else {
+        guard sharesOrigin(with: other) || hasRecovered(other), !conflicts(with: other),
+            !other.conflicts(with: self)
+        else {
             return nil
         }
         let isBehind = profile.lastCommitted < other.profile.lastCommitted && !mayLack(StorePrefix.paxos)
@@ -174,6 +177,14 @@ package final class StoreLineage {
     /// The newest monmap with which a monitor has run.
     private var monMapEpoch: UInt64 {
         newest(StorePrefix.monMap) - (hasUnusedMonMap ? min(newest(StorePrefix.monMap), 1) : 0)
+    }
+
+    /// Whether this store comes from a recovery after the other's last monmap, and lacks none of its pools, keys and options.
+    private func hasRecovered(_ other: StoreLineage) -> Bool {
+        guard let first = versions[StorePrefix.monMap]?.first, first > other.newest(StorePrefix.monMap),
+            !source.isCorrupt, !other.source.isCorrupt
+        else { return false }
+        return StoreInventory(other.source).items(notIn: StoreInventory(source)).isEmpty
     }
 
     /// Monmaps are never trimmed, a recovery skips epochs, and only offline edits write `monmap/latest`.

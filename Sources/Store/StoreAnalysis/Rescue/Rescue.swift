@@ -108,8 +108,9 @@ package struct Rescue {
         hasNewAddress = new.monitors.contains { member in
             !known.monitors.contains { $0.value.publicAddresses == member.value.publicAddresses }
         }
-        let rivals = Set(inputs.leftOut.flatMap { Self.knownMembers($0).ranks }).subtracting(known.ranks)
-        formerMonitors = (known.ranks + rivals.sorted()).filter { !new.contains($0) }
+        let others = Set((old + inputs.leftOut).flatMap { Self.knownMembers($0).ranks }).subtracting(
+            known.ranks)
+        formerMonitors = (known.ranks + others.sorted()).filter { !new.contains($0) }
         monMap = new
         if monMapSource == nil { deduceSettings() }
         // The keys have helped to find the release, which now rules some of them out.
