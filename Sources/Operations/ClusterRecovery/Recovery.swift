@@ -1,5 +1,6 @@
 import ByteText
 import CephEncoding
+import ClusterArchive
 import Glibc
 import MonitorStore
 import StoreAnalysis
@@ -143,7 +144,8 @@ package final class Recovery {
         guard more.isEmpty else { return found.add(more) }
         throw RecoveryError(
             .noInput,
-            "cannot use \(path): found no monitor store, backup, archive, OSD or keyring there; check the path"
+            "cannot use \(path): found no monitor store, backup, archive, OSD or keyring there; "
+                + (SnapshotSeries.alternatives(to: path) ?? "check the path")
         )
     }
 

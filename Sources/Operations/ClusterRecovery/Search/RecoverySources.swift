@@ -84,7 +84,8 @@ package struct RecoverySources {
         do {
             return try opener.source(at: path, named: name)
         } catch let error as StoreError where isRequired {
-            throw StoreError(error.kind, "cannot read \(error); to recover without it, leave it out")
+            throw StoreError(
+                error.kind, "cannot read \(name), so leave it out or name another copy: \(error)")
         } catch  where !isRequired {
             opener.context.report("cannot read \(error is StoreError ? "" : "\(name): ")\(error)")
             warnings.append(

@@ -10,6 +10,8 @@ package struct RecoveredMonitor {
     package private(set) var steps: [String]
     /// The steps including the start, for when ``startCommand`` has failed.
     package let allSteps: [String]
+    /// What the operator must know before the first step.
+    package let cautions: [String]
     private let dataDirectory: String
     private let probe: StartupProbe
 
@@ -22,6 +24,11 @@ package struct RecoveredMonitor {
     ) {
         let map = rescue.monMap
         self.dataDirectory = dataDirectory
+        cautions =
+            [
+                "First read the list 'missing or changed' above. Where it says not to start a daemon, it overrides these steps."
+            ]
+            + (rescue.hasUnreadEncryptedOSDs ? [Self.lockedDisksCaution] : [])
         probe = StartupProbe(from: rescue)
         name = Deployment.member(ofDirectory: dataDirectory, in: map) ?? map.ranks.first ?? "NAME"
         let chown = deployment.chownCommand(for: dataDirectory)
@@ -45,6 +52,9 @@ package struct RecoveredMonitor {
             steps.removeAll { $0 == startCommand || $0 == standard || $0 == chown || $0.hasSuffix("ceph -s") }
         }
     }
+
+    private static let lockedDisksCaution =
+        "Some encrypted OSDs were not read. If their disks are only locked, START NO OSD yet, and follow 'Locked disks' in docs/operating/monitors-are-dead.md."
 
     /// Whether `kubectl` works on this host and is configured for the Rook cluster with this fsid.
     private static func kubectlReaches(_ fsid: CephUUID) -> Bool {

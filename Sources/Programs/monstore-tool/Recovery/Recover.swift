@@ -90,10 +90,10 @@ struct Recover: ParsableCommand {
         do {
             try start(monitor)
         } catch {
-            show(steps: monitor.allSteps)
+            show(monitor.allSteps, of: monitor)
             throw error
         }
-        show(steps: monitor.steps)
+        show(monitor.steps, of: monitor)
     }
 
     /// The scratch copies are gone when this returns, so the monitor has their disk space.
@@ -243,8 +243,9 @@ struct Recover: ParsableCommand {
         )
     }
 
-    private func show(steps: [String]) {
+    private func show(_ steps: [String], of monitor: RecoveredMonitor) {
         Terminal.print("\nnext:")
+        for caution in monitor.cautions { Terminal.print("  \(caution)") }
         for (number, step) in steps.enumerated() { Terminal.print("  \(number + 1). \(step)") }
     }
 }

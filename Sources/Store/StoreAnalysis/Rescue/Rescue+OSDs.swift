@@ -65,6 +65,8 @@ extension Rescue {
         ).intersection(existing)
     }
 
+    package var hasUnreadEncryptedOSDs: Bool { !encryptedOSDs.isEmpty && !unreadOSDs.isEmpty }
+
     /// The names of the encrypted OSDs whose disk key was not found.
     package var lockedOSDs: [String] {
         let lost = encryptedOSDs.subtracting(diskKeys)
