@@ -23,13 +23,18 @@ package struct LogReplayCheck {
     /// Truncates each log at a last record whose end a power loss replaced with zeros. A paranoid engine
     /// would report that record as corrupt.
     func trimTornTails() throws {
-        if SyncedWrites(beside: path) != nil {
-            _ = try snapshot.snapshot.hole?.keepTail(
-                of: path, in: FileSystem.parent(of: FileSystem.absolute(path)))
-        }
+        try snapshot.keepUnsyncedTail(of: path)
         for (name, offset) in snapshot.snapshot.zeroFilledTails {
             try translated { try FileSystem.truncate("\(path)/\(name)", to: Int(offset)) }
         }
+    }
+}
+
+extension SnapshotStore {
+    /// Call this before a tool drops the log's bytes after a hole. It does nothing outside a monitor's data directory.
+    package func keepUnsyncedTail(of database: String) throws {
+        guard let hole = snapshot.hole, SyncedWrites(beside: database) != nil else { return }
+        _ = try hole.keepTail(of: database, in: FileSystem.parent(of: FileSystem.absolute(database)))
     }
 }
 

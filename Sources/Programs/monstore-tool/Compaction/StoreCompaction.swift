@@ -88,6 +88,7 @@ final class StoreCompaction {
         defer { extendLifetime(exchange) }
         exchange.discardEarlierCompactions()
         try? FileSystem.removeTree(directory.linkReplacement)
+        try (try? SnapshotStore(path: database))?.keepUnsyncedTail(of: database)
     }
 
     /// - Returns: nil if the disk is too full.
