@@ -55,6 +55,18 @@ import Testing
         #expect(try versions().count == Disk.names(in: directory.path).count)
     }
 
+    @Test func `A snapshot from before a rebuild is not ahead, although it has more commits`() throws {
+        var old = SampleStore()
+        old.advance()
+        try old.backUp(to: path)
+        var rebuilt = SampleStore()
+        rebuilt.time.seconds += 7200
+        rebuilt.recover()
+        try rebuilt.backUp(to: path)
+        #expect(try versions() == [1, 1001])
+        #expect(try SnapshotSeries(path).displaced == nil)
+    }
+
     @Test func `A time selects the newest snapshot that is not later, also through a symlink`() throws {
         var store = SampleStore()
         let start = store.time

@@ -43,7 +43,7 @@ struct HostSearch {
         ])
         let files = Self.glob(Self.backups.map { "\(root)/\($0)" })
         seen = SnapshotSeries.newest(among: files.filter(Self.hasStoreData))
-        noteFurthestSnapshots(of: seen)
+        noteDisplacedSnapshots(of: seen)
         seen += Self.glob(Self.archives.flatMap { ["\(root)/\($0)", "\(root)/\($0)/*"] }).filter(
             Archive.isArchive)
     }
@@ -78,16 +78,16 @@ struct HostSearch {
             }
             add(osds: ["\(path)/*"])
         }
-        noteFurthestSnapshots(of: stores)
+        noteDisplacedSnapshots(of: stores)
     }
 
     /// Earlier versions let a copy of an outdated monitor become the newest snapshot.
-    private mutating func noteFurthestSnapshots(of paths: [String]) {
+    private mutating func noteDisplacedSnapshots(of paths: [String]) {
         for path in paths where BackupFile.isBackup(path) {
-            guard let series = try? SnapshotSeries(path), let furthest = series.furthest?.path,
-                !(seen + [series.path]).contains(furthest)
-            else { continue }
-            seen.append(furthest)
+            guard let displaced = try? SnapshotSeries(path).displaced?.path, !seen.contains(displaced) else {
+                continue
+            }
+            seen.append(displaced)
         }
     }
 

@@ -36,8 +36,12 @@ package struct SnapshotSeries {
     /// All snapshots, newest first.
     package var snapshots: [Snapshot] { (current.map { [$0] } ?? []) + earlier }
 
-    /// The snapshot with the highest Paxos version. A copy of an outdated monitor is later, but not further.
-    package var furthest: Snapshot? { snapshots.max { $0.label?.version ?? 0 < $1.label?.version ?? 0 } }
+    /// The furthest of the snapshots that the current one is behind, as a copy of an outdated monitor is.
+    package var displaced: Snapshot? {
+        guard let label = current?.label else { return nil }
+        let ahead = earlier.filter { $0.label.map(label.isBehind) ?? false }
+        return ahead.max { $0.label?.version ?? 0 < $1.label?.version ?? 0 }
+    }
 
     package init(_ file: String) throws {
         path = try translated { try WriteTarget.links(from: file).end }
