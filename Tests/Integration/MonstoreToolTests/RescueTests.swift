@@ -142,6 +142,7 @@ import Testing
     @Test func `the operator chooses between a recovered store and one that turns up afterwards`() throws {
         let first = "\(directory.path)/mon.b"
         try #require(try Tool.run(first, "rescue", "--old", old, "--members", "b=127.0.0.2").status == 0)
+        try Tool.run(old, "set", "mon_config_key", "later", "ver", "1", "--no-undo")
         let stopped = try Tool.run(new, "rescue", "--old", old, first, "--yes")
         #expect(stopped.status == 1)
         let commands = stopped.text.matches(of: /to recover from it: (.*)/).map { String($0.1) }
@@ -151,6 +152,14 @@ import Testing
             #expect(try Program.run("sh", ["-c", command]).status == 0, "\(command)")
             try FileManager.default.removeItem(atPath: new)
         }
+    }
+
+    @Test func `a recovered store is not preferred to one that has lost an item since`() throws {
+        try Tool.run(old, "set", "mon_config_key", "revoked", "ver", "1", "--no-undo")
+        try #require(try Tool.run(new, "rescue", "--old", old).status == 0)
+        #expect(try Tool.run(new, "compare", old).text.contains("start from \(new)"))
+        try Tool.run(old, "rm", "mon_config_key", "revoked", "--no-undo")
+        #expect(try !Tool.run(new, "compare", old).text.contains("start from"))
     }
 
     @Test func `an equal last commit does not hide an earlier difference`() throws {

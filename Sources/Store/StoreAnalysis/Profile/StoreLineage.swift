@@ -9,7 +9,7 @@ import NIOCore
 ///
 /// A recovery or an offline edit of the monmap starts a new history, in which the number of commits means nothing. A copy
 /// that runs apart from its cluster does so too, and only its records show that. Histories have no order, except that a recovered
-/// store follows one that it contains in full.
+/// store follows one with the same contents.
 package final class StoreLineage {
     package enum Succession {
         /// The Paxos log has the older store's last commit.
@@ -179,12 +179,14 @@ package final class StoreLineage {
         newest(StorePrefix.monMap) - (hasUnusedMonMap ? min(newest(StorePrefix.monMap), 1) : 0)
     }
 
-    /// Whether this store comes from a recovery after the other's last monmap, and lacks none of its pools, keys and options.
+    /// Whether this store comes from a recovery after the other's last monmap, and has the same pools, keys and options. An item
+    /// that only this store has may have been revoked in the other.
     private func hasRecovered(_ other: StoreLineage) -> Bool {
         guard let first = versions[StorePrefix.monMap]?.first, first > other.newest(StorePrefix.monMap),
             !source.isCorrupt, !other.source.isCorrupt
         else { return false }
-        return StoreInventory(other.source).items(notIn: StoreInventory(source)).isEmpty
+        let (own, others) = (StoreInventory(source), StoreInventory(other.source))
+        return own.items(notIn: others).isEmpty && others.items(notIn: own).isEmpty
     }
 
     /// Monmaps are never trimmed, a recovery skips epochs, and only offline edits write `monmap/latest`.
