@@ -54,7 +54,7 @@ import Testing
         #expect(count > 900)
     }
 
-    @Test(.tier(.slow), arguments: 0..<3)
+    @Test(.tier(.slow), arguments: (0..<3).suffix(Tier.current == .all ? 3 : 1))
     func `decoding only related commands changes no match`(index: Int) throws {
         let release = Self.releases[index]
         let described = ByteBuffer(bytes: try Fixtures.data("commands/\(release.file)"))
