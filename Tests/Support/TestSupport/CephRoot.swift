@@ -4,14 +4,16 @@ import Foundation
 /// `CEPH_TENTACLE_ROOT`. Using it requires root privileges.
 package struct CephRoot: Sendable {
     package let path: String
-    /// The release name: `reef`, `squid`, `tentacle` or `umbrella`.
+    /// The release name: `quincy`, `reef`, `squid`, `tentacle` or `umbrella`.
     package let release: String
 
     package static let reef = CephRoot(release: "reef")
     package static let tentacle = CephRoot(release: "tentacle")
     /// `CEPH_SQUID_ROOT`: a root of 20.2 whose `ceph-mon`, `ceph-authtool` and `monmaptool` are those of 19.2, which Debian lacks.
     package static let squid = CephRoot(release: "squid")
-    /// `CEPH_UMBRELLA_ROOT`: such a root with the programs of 21.2.
+    /// `CEPH_QUINCY_ROOT`: a root of 16.2 with those programs of 17.2.
+    package static let quincy = CephRoot(release: "quincy")
+    /// `CEPH_UMBRELLA_ROOT`: a root of 20.2 with those programs of 21.2.
     package static let umbrella = CephRoot(release: "umbrella")
     /// The roots that the environment names, and in which all programs are of one release.
     package static let all = [reef, tentacle].compactMap { $0 }

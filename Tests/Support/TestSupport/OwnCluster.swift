@@ -60,7 +60,7 @@ package final class OwnCluster {
         harness = try ClusterHarness(
             in: directory, fsid: fsid, addresses: addresses, engine: engine, authentication: authentication,
             options: "mon_initial_members = \(names.joined(separator: ","))\n\(options)", root: root)
-        if let root, ["squid", "umbrella"].contains(root.release) {
+        if let root, ["quincy", "squid", "umbrella"].contains(root.release) {
             launcher = try root.launcher(in: directory)
         }
         try harness.makeKeyring(setup?.authtoolArguments ?? [])

@@ -38,8 +38,8 @@ import Testing
         #expect(lone.service.pendingKeys.secrets.isEmpty)
     }
 
-    @Test(arguments: [(CephRelease.quincy, "installed auth entries:\n"), (.reef, "")])
-    func `the list of keys has a status only before reef`(_ release: CephRelease, _ status: String) throws {
+    @Test(arguments: [(CephRelease.pacific, "installed auth entries:\n"), (.quincy, "")])
+    func `the list of keys has a status only before quincy`(_ release: CephRelease, _ status: String) throws {
         #expect(try ServiceBench(release).ask("auth ls").status == status)
     }
 
@@ -153,11 +153,11 @@ import Testing
         #expect(bench.services.auth.auth(of: name)?.cap(for: "mds") == "allow rw")
     }
 
-    @Test(arguments: [(CephRelease.quincy, "Permission flags must start with 'r' or 'rw'."), (.reef, "")])
-    func `fs authorize grants all permissions since reef`(_ release: CephRelease, _ status: String) throws {
+    @Test(arguments: [(CephRelease.pacific, "Permission flags must start with 'r' or 'rw'."), (.quincy, "")])
+    func `fs authorize grants all permissions since quincy`(_ release: CephRelease, _ status: String) throws {
         let bench = try ServiceBench(release)
         #expect(try bench.ask("fs authorize", grant("*")).status == status)
-        #expect(bench.services.auth.auth(of: name)?.cap(for: "mds") == (release == .reef ? "allow *" : nil))
+        #expect(bench.services.auth.auth(of: name)?.cap(for: "mds") == (release == .quincy ? "allow *" : nil))
     }
 
     @Test func `a quoted grant is not added twice`() {

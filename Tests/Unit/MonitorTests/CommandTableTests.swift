@@ -41,13 +41,16 @@ import Testing
     }
 
     /// Backported commands come last, so the order is not compared.
-    @Test(arguments: [(CephRelease.squid, "19.2.9"), (.umbrella, "21.2.2")])
+    @Test(arguments: [(CephRelease.quincy, "17.2.9"), (.squid, "19.2.9"), (.umbrella, "21.2.2")])
     func `a cluster has the commands of the installed point release`(release: CephRelease, version: String)
         throws
     {
         let (monitor, _) = try TestEnvironment.newCluster(release: release)
-        try monitor.run(
-            "mon feature set", ["feature_name": "cephx_auth_aes256k", "yes_i_really_mean_it": .bool(true)])
+        if release >= .squid {
+            try monitor.run(
+                "mon feature set",
+                ["feature_name": "cephx_auth_aes256k", "yes_i_really_mean_it": .bool(true)])
+        }
         monitor.installedVersion = ProgramVersion(number: version, commit: "abc", release: release)
         monitor.chooseVersion()
         let reply = try monitor.ask("get_command_descriptions").output.cephText

@@ -15,8 +15,8 @@ enum MDSCapSyntax {
         let isList = scanner.list { $0.mdsGrant(release) ? true : nil } != nil
         if isList { scanner.skip(while: CapScanner.isSpace) }
         guard isList, scanner.isAtEnd else {
-            // Since 18.2, Ceph attributes any clause that it cannot start to the clause's permission flags.
-            guard release >= .reef, scanner.rest.contains("allow") else {
+            // Since 17.2, Ceph attributes any clause that it cannot start to the clause's permission flags.
+            guard release >= .quincy, scanner.rest.contains("allow") else {
                 throw CapSyntaxError(service: "mds", stoppedAt: scanner.rest, of: text, namesEnd: false)
             }
             throw CapSyntaxError(

@@ -77,7 +77,7 @@ extension CommandTable {
          osd rw undo 'osd pool force-backfill'
          plan: harmless
         !manager osd reweight-by-utilization oload:Int? max_change:Float? max_osds:Int? \
-        -reef:no_increasing:Choices?,strings=--no-increasing +reef:no_increasing:Bool?
+        -quincy:no_increasing:Choices?,strings=--no-increasing +quincy:no_increasing:Bool?
          osd rw lower the override weight of OSDs that are fuller than <oload> percent of the average
          plan: none
         !manager osd test-reweight-by-utilization oload:Int? max_change:Float? max_osds:Int? no_increasing:Bool?
@@ -201,7 +201,7 @@ extension CommandTable {
         !noforward !hidden compact
          mon rw compact this monitor's store to reclaim disk space
          plan: harmless
-        -reef !obsolete scrub
+        -quincy !obsolete scrub
          mon rw obsolete; use 'mon scrub'
         fsid
          mon r print the UUID that identifies this cluster

@@ -4,13 +4,13 @@ extension CommandTable {
     static let fileSystems = """
         !hidden mds stat
          mds r print a one-line summary of MDS ranks and standbys
-        -reef !obsolete mds dump epoch:Int?,range=0
+        -quincy !obsolete mds dump epoch:Int?,range=0
          mds r obsolete; use 'fs dump'
         +squid mds last-seen id:String,req=true
          mds r print how long ago an MDS was last in the FSMap
         fs dump epoch:Int?,range=0
          mds r print the FSMap, at the current or a given epoch
-        -reef !obsolete mds getmap epoch:Int?,range=0
+        -quincy !obsolete mds getmap epoch:Int?,range=0
          mds r obsolete; use 'fs dump'
         mds metadata who:String?
          mds r print host and version details of one MDS, or of all
@@ -18,17 +18,17 @@ extension CommandTable {
          mds r count MDS daemons by the value of one metadata property
         mds versions
          mds r count MDS daemons by version
-        -reef !obsolete mds tell who:String args:String*
+        -quincy !obsolete mds tell who:String args:String*
          mds rw obsolete; use 'tell mds.NAME'
-        -reef !obsolete mds stop role:String
+        -quincy !obsolete mds stop role:String
          mds rw obsolete; use 'fs set FS max_mds'
-        -reef !obsolete mds deactivate role:String
+        -quincy !obsolete mds deactivate role:String
          mds rw obsolete; use 'fs set FS max_mds'
         mds ok-to-stop ids:String*
          mds r test that all file systems stay available if the given MDS daemons stop
-        -reef !obsolete mds set_max_mds maxmds:Int,range=0
+        -quincy !obsolete mds set_max_mds maxmds:Int,range=0
          mds rw obsolete; use 'fs set FS max_mds'
-        -reef !obsolete mds set var:Choices,strings=max_mds|max_file_size|inline_data|allow_new_snaps|\
+        -quincy !obsolete mds set var:Choices,strings=max_mds|max_file_size|inline_data|allow_new_snaps|\
         allow_multimds|allow_multimds_snaps|allow_dirfrags val:String yes_i_really_mean_it:Bool?
          mds rw obsolete; use 'fs set'
         !hidden mds freeze role_or_gid:String val:String
@@ -49,9 +49,9 @@ extension CommandTable {
         !hidden mds rmfailed role:String yes_i_really_mean_it:Bool?
          mds rw drop a rank from the set of failed ranks (can corrupt the file system)
          plan: none
-        -reef !obsolete mds cluster_down
+        -quincy !obsolete mds cluster_down
          mds rw obsolete; use 'fs set FS joinable false'
-        -reef !obsolete mds cluster_up
+        -quincy !obsolete mds cluster_up
          mds rw obsolete; use 'fs set FS joinable true'
         !deprecated mds compat show
          mds r print the compat set that new file systems start with
@@ -63,13 +63,13 @@ extension CommandTable {
         !deprecated mds compat rm_incompat feature:Int,range=0
          mds rw drop an incompat feature from the set that new file systems start with
          plan: none
-        -reef !obsolete mds add_data_pool pool:String
+        -quincy !obsolete mds add_data_pool pool:String
          mds rw obsolete; use 'fs add_data_pool'
-        -reef !obsolete mds rm_data_pool pool:String
+        -quincy !obsolete mds rm_data_pool pool:String
          mds rw obsolete; use 'fs rm_data_pool'
-        -reef !obsolete mds remove_data_pool pool:String
+        -quincy !obsolete mds remove_data_pool pool:String
          mds rw obsolete; use 'fs rm_data_pool'
-        -reef !obsolete mds newfs metadata:Int,range=0 data:Int,range=0 yes_i_really_mean_it:Bool?
+        -quincy !obsolete mds newfs metadata:Int,range=0 data:Int,range=0 yes_i_really_mean_it:Bool?
          mds rw obsolete; use 'fs new'
         fs new fs_name:String,goodchars=[A-Za-z0-9-_.] metadata:String data:String force:Bool? \
         allow_dangerous_metadata_overlay:Bool? fscid:Int?,range=0 recover:Bool? \
@@ -162,7 +162,7 @@ extension CommandTable {
         !deprecated mon remove name:String
          mon rw deprecated; use 'mon rm'
          plan: monitors
-        mon feature ls -reef:with_value:Choices?,strings=--with-value +reef:with_value:Bool?
+        mon feature ls -quincy:with_value:Choices?,strings=--with-value +quincy:with_value:Bool?
          mon r list the monitor features that are supported, and those set in the monmap
         mon feature set feature_name:String yes_i_really_mean_it:Bool?
          mon rw enable a persistent feature in the monmap; cannot be undone

@@ -68,16 +68,16 @@ extension CommandTable {
         osd crush set-all-straw-buckets-to-straw2
          osd rw switch every straw bucket to the straw2 algorithm; may move some data
          plan: placement access monitors
-        osd crush class create -tentacle:class:String,goodchars=[A-Za-z0-9-_] \
-        +tentacle:class:String,goodchars=[A-Za-z0-9-_.]
+        osd crush class create -quincy:+reef:-tentacle:class:String,goodchars=[A-Za-z0-9-_] \
+        +quincy:-reef:+tentacle:class:String,goodchars=[A-Za-z0-9-_.]
          osd rw define a device class without assigning any OSD to it
          plan: harmless
-        osd crush class rm -tentacle:class:String,goodchars=[A-Za-z0-9-_] \
-        +tentacle:class:String,goodchars=[A-Za-z0-9-_.]
+        osd crush class rm -quincy:+reef:-tentacle:class:String,goodchars=[A-Za-z0-9-_] \
+        +quincy:-reef:+tentacle:class:String,goodchars=[A-Za-z0-9-_.]
          osd rw delete a device class that no rule or erasure code profile uses
          plan: harmless
-        osd crush set-device-class -tentacle:class:String +tentacle:class:String,goodchars=[A-Za-z0-9-_.] \
-        ids:String*
+        osd crush set-device-class -quincy:+reef:-tentacle:class:String \
+        +quincy:-reef:+tentacle:class:String,goodchars=[A-Za-z0-9-_.] ids:String*
          osd rw assign a device class to OSDs that have none
          plan: placement access monitors
         osd crush rm-device-class ids:String*
@@ -147,14 +147,14 @@ extension CommandTable {
         osd crush rule rename srcname:String,goodchars=[A-Za-z0-9-_.] dstname:String,goodchars=[A-Za-z0-9-_.]
          osd rw give a CRUSH rule a new name
          plan: harmless
-        osd crush tree -reef:shadow:Choices?,strings=--show-shadow +reef:show_shadow:Bool?
+        osd crush tree -quincy:shadow:Choices?,strings=--show-shadow +quincy:show_shadow:Bool?
          osd r print the CRUSH hierarchy with weights, optionally with the per-class shadow trees
         osd crush ls node:String,goodchars=[A-Za-z0-9-_.]
          osd r list the direct children of a CRUSH bucket
         osd crush class ls
          osd r list the names of the device classes
-        osd crush class ls-osd -tentacle:class:String,goodchars=[A-Za-z0-9-_] \
-        +tentacle:class:String,goodchars=[A-Za-z0-9-_.]
+        osd crush class ls-osd -quincy:+reef:-tentacle:class:String,goodchars=[A-Za-z0-9-_] \
+        +quincy:-reef:+tentacle:class:String,goodchars=[A-Za-z0-9-_.]
          osd r list the ids of the OSDs in a device class
         osd crush get-device-class ids:String*
          osd r print the device class of each given OSD
@@ -222,7 +222,7 @@ extension CommandTable {
         nodeep-scrub|notieragent|nosnaptrim|+quincy:noautoscale
          osd rw turn off a cluster-wide osdmap flag
          plan: health placement
-        osd require-osd-release release:Choices,strings=-reef:luminous|-reef:mimic|-reef:nautilus|octopus|pacific|\
+        osd require-osd-release release:Choices,strings=-quincy:luminous|-quincy:mimic|-quincy:nautilus|octopus|pacific|\
         +quincy:quincy|+reef:reef|+squid:squid|+tentacle:tentacle|+umbrella:umbrella yes_i_really_mean_it:Bool?
          osd rw refuse OSDs older than <release> and enable its features; last step of an upgrade
          plan: daemons

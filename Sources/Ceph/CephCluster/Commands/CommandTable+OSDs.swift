@@ -131,7 +131,7 @@ extension CommandTable {
         pool_type:Choices?,strings=replicated|erasure erasure_code_profile:String?,goodchars=[A-Za-z0-9-_.] \
         rule:String? expected_num_objects:Int?,range=0 size:Int?,range=0 pg_num_min:Int?,range=0 \
         pg_num_max:Int?,range=0 autoscale_mode:Choices?,strings=on|off|warn bulk:Bool? \
-        target_size_bytes:Int?,range=0 target_size_ratio:Float?,range=0.0 +quincy:yes_i_really_mean_it:Bool?
+        target_size_bytes:Int?,range=0 target_size_ratio:Float?,range=0.0 +reef:yes_i_really_mean_it:Bool?
          osd rw create a replicated or erasure-coded pool
          plan: pools placement
         !deprecated osd pool delete pool:Poolname pool2:Poolname? yes_i_really_really_mean_it:Bool? \
@@ -142,7 +142,7 @@ extension CommandTable {
         yes_i_really_really_mean_it_not_faking:Bool?
          osd rw delete a pool and all its data; give the name twice, and set mon_allow_pool_delete
          plan: removal
-        osd pool rename srcpool:Poolname destpool:Poolname +quincy:yes_i_really_mean_it:Bool?
+        osd pool rename srcpool:Poolname destpool:Poolname +reef:yes_i_really_mean_it:Bool?
          osd rw give a pool a new name
          plan: pools
         -umbrella osd pool get pool:Poolname var:Choices,strings=size|min_size|pg_num|pgp_num|crush_rule|hashpspool|\
@@ -246,8 +246,8 @@ extension CommandTable {
         +reef osd set-allow-crimson yes_i_really_mean_it:Bool?
          osd rw permit experimental Crimson OSDs and pools; cannot be undone
          plan: harmless
-        osd tier add pool:Poolname tierpool:Poolname -reef:force_nonempty:Choices?,strings=--force-nonempty \
-        +reef:force_nonempty:Bool?
+        osd tier add pool:Poolname tierpool:Poolname -quincy:force_nonempty:Choices?,strings=--force-nonempty \
+        +quincy:force_nonempty:Bool?
          osd rw attach <tierpool> to the base pool <pool> as a cache tier
          plan: pools
         osd tier rm pool:Poolname tierpool:Poolname

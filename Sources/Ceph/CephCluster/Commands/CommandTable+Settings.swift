@@ -28,7 +28,7 @@ extension CommandTable {
          mgr r print the active manager's name and availability, and the number of standbys
         mgr dump epoch:Int?,range=0
          mgr r print the mgrmap, at the current or a given epoch
-        +reef mgr set var:Choices,strings=down val:String
+        +quincy mgr set var:Choices,strings=down val:String
          mgr rw with 'down true', fail the active manager and promote no standby; 'false' resumes
          plan: daemons
         mgr fail who:String?
@@ -38,7 +38,7 @@ extension CommandTable {
          mgr r list manager modules: always on, enabled and disabled
         mgr services
          mgr r print the URLs that manager modules serve
-        mgr module enable module:String -reef:force:Choices?,strings=--force +reef:force:Bool?
+        mgr module enable module:String -quincy:force:Choices?,strings=--force +quincy:force:Bool?
          mgr rw turn on a manager module; --force skips the check that all managers can run it
          plan: none
         mgr module disable module:String
@@ -129,8 +129,8 @@ extension CommandTable {
         !noforward !hidden connection scores reset
          mon rwx forget the link scores and start measuring again
          plan: harmless
-        !noforward !hidden sync_force -reef:validate:Choices?,strings=--yes-i-really-mean-it \
-        +reef:yes_i_really_mean_it:Bool?
+        !noforward !hidden sync_force -quincy:validate:Choices?,strings=--yes-i-really-mean-it \
+        +quincy:yes_i_really_mean_it:Bool?
          mon rw discard this monitor's store at its next start and copy it from a peer
          plan: none
         !noforward !hidden add_bootstrap_peer_hint addr:IPAddr

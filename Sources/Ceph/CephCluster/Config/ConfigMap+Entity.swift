@@ -63,7 +63,7 @@ extension ConfigMap {
     public func plain(at release: CephRelease) -> String {
         var table = TextTable(headings: Self.headings)
         for (name, section) in sections {
-            let indent = release >= .reef || name == "global" ? "" : name.contains(".") ? "    " : "  "
+            let indent = release >= .quincy || name == "global" ? "" : name.contains(".") ? "    " : "  "
             for option in section.options { table.row(Self.row(indent + name, option)) }
         }
         return table.description

@@ -183,24 +183,25 @@ extension ConfigOptionTable {
         """
 
     private static let debugLevels = """
-        +reef:alienstore:0/5 asok:1/5 auth:1/5 bdev:1/3 bluefs:1/5 bluestore:1/5 \
-        +tentacle:bluestore_compression:1/5 buffer:0/1 +tentacle:ceph_dedup:0/5 +reef:ceph_exporter:1/5 \
+        +quincy:alienstore:0/5 asok:1/5 auth:1/5 bdev:1/3 bluefs:1/5 bluestore:1/5 \
+        +tentacle:bluestore_compression:1/5 buffer:0/1 +tentacle:ceph_dedup:0/5 +quincy:ceph_exporter:1/5 \
         cephfs_mirror:0/5 cephsqlite:0/5 -reef:civetweb:1/10 client:0/5 compressor:1/5 context:0/1 \
         +squid:crimson_interrupt:0/5 crush:1/1 crypto:1/5 +reef:cyanstore:0/5 dpdk:1/5 eventtrace:1/5 \
         filer:0/1 filestore:1/3 finisher:1/1 fuse:1/5 heartbeatmap:1/5 immutable_obj_cache:0/5 \
         javaclient:1/5 journal:1/3 journaler:0/5 kstore:1/5 -squid:leveldb:4/5 lockdep:0/1 \
-        +reef:mclock:1/5 mds:1/5 mds_balancer:1/5 mds_locker:1/5 mds_log:1/5 mds_log_expire:1/5 \
+        +quincy:mclock:1/5 mds:1/5 mds_balancer:1/5 mds_locker:1/5 mds_log:1/5 mds_log_expire:1/5 \
         mds_migrator:1/5 +squid:mds_quiesce:3/5 -reef:memdb:4/5 +reef:memstore:1/5 mgr:2/5 mgrc:1/5 \
         mon:1/5 monc:0/10 ms:0/0 none:0/5 objclass:0/5 objectcacher:0/5 objecter:0/1 optracker:0/5 osd:1/5 \
         paxos:1/5 perfcounter:1/5 prioritycache:1/5 rados:0/5 rbd:0/5 rbd_mirror:0/5 rbd_pwl:0/5 \
         rbd_replay:0/5 refs:0/0 reserver:1/1 rgw:1/5 +reef:rgw_access:1/5 +tentacle:rgw_bucket_logging:1/5 \
-        +reef:rgw_datacache:1/5 +reef:rgw_dbstore:1/5 +tentacle:rgw_dedup:1/5 +reef:rgw_flight:1/5 \
+        +quincy:rgw_datacache:1/5 +reef:rgw_dbstore:1/5 +tentacle:rgw_dedup:1/5 +reef:rgw_flight:1/5 \
         +squid:rgw_lifecycle:1/5 +squid:rgw_notification:1/5 +tentacle:rgw_restore:1/5 rgw_sync:1/5 \
-        rocksdb:4/5 +reef:seastore:0/5 +reef:seastore_backref:0/5 +reef:seastore_cache:0/5 \
-        +reef:seastore_cleaner:0/5 +reef:seastore_device:0/5 +reef:seastore_epm:0/5 \
-        +reef:seastore_fixedkv_tree:0/5 +reef:seastore_journal:0/5 +reef:seastore_lba:0/5 \
-        +reef:seastore_odata:0/5 +reef:seastore_omap:0/5 +reef:seastore_onode:0/5 +reef:seastore_t:0/5 \
-        +reef:seastore_tm:0/5 striper:0/1 test:0/5 throttle:1/1 timer:0/1 tp:0/5 +squid:trace:1/5
+        rocksdb:4/5 +quincy:seastore:0/5 +reef:seastore_backref:0/5 +quincy:seastore_cache:0/5 \
+        +quincy:seastore_cleaner:0/5 +quincy:seastore_device:0/5 +reef:seastore_epm:0/5 \
+        +reef:seastore_fixedkv_tree:0/5 +quincy:seastore_journal:0/5 +quincy:seastore_lba:0/5 \
+        +quincy:seastore_odata:0/5 +quincy:seastore_omap:0/5 +quincy:seastore_onode:0/5 \
+        +reef:seastore_t:0/5 +quincy:seastore_tm:0/5 striper:0/1 test:0/5 throttle:1/1 timer:0/1 tp:0/5 \
+        +squid:trace:1/5
         """
 }
 

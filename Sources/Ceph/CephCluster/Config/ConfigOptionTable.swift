@@ -70,7 +70,7 @@ public final class ConfigOptionTable: Sendable {
     /// cluster's release is known.
     @Sendable
     public static func option(named name: String) -> ConfigOption? {
-        [CephRelease.pacific, .tentacle, .newest, .reef, .squid].lazy.compactMap {
+        [CephRelease.pacific, .tentacle, .newest, .reef, .squid, .quincy].lazy.compactMap {
             at($0).option(named: name)
         }.first
     }

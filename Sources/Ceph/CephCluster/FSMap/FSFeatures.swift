@@ -12,7 +12,7 @@ public struct FSFeatures: Hashable, Sendable {
 
     /// The names by bit, as a release knows them (`ceph fs feature ls`).
     public static func names(at release: CephRelease) -> ArraySlice<String> {
-        allNames.prefix(release >= .tentacle ? 24 : release >= .reef ? 22 : 19)
+        allNames.prefix(release >= .tentacle ? 24 : release >= .reef ? 22 : release >= .quincy ? 21 : 19)
     }
 
     /// The feature names as of 20.2.

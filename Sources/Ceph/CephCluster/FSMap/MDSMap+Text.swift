@@ -29,8 +29,9 @@ extension MDSMap: CephDumpable {
     private func dumpSettings(to formatter: inout CephFormatter) {
         formatter.int("epoch", epoch)
         formatter.int("flags", flags.rawValue)
-        formatter.since(.reef) {
-            $0.object("flags_state") { for (name, isSet) in flags.states { $0.bool(name, isSet) } }
+        let states = flags.states(at: formatter.release)
+        formatter.since(.quincy) {
+            $0.object("flags_state") { for (name, isSet) in states { $0.bool(name, isSet) } }
         }
         formatter.int("ever_allowed_features", everAllowedFeatures)
         formatter.int("explicitly_allowed_features", explicitlyAllowedFeatures)
@@ -53,7 +54,8 @@ extension MDSMap {
     public func text(at release: CephRelease) -> String {
         let map = completed
         let isNew = release >= .reef
-        let flagNames = isNew ? flags.states.filter(\.isSet).map { " " + $0.name }.joined() : ""
+        let flagNames =
+            release >= .quincy ? flags.states(at: release).filter(\.isSet).map { " " + $0.name }.joined() : ""
         var values: [(String, any CustomStringConvertible)?] = [
             ("fs_name", fsName), ("epoch", epoch),
             ("flags", String(flags.rawValue, radix: 16) + flagNames),
@@ -103,5 +105,10 @@ extension MDSMap.Flags {
             ("refuse_standby_for_another_fs", contains(.refuseStandbyForAnotherFS)),
             ("balance_automate", contains(.balanceAutomatically)),
         ]
+    }
+
+    /// The ``states`` that a release knows.
+    package func states(at release: CephRelease) -> [(name: String, isSet: Bool)] {
+        release >= .reef ? states : Array(states.prefix(4))
     }
 }

@@ -4,7 +4,7 @@ import CephEncoding
 extension MgrMap: CephDumpable {
     public func dump(to formatter: inout CephFormatter) {
         formatter.int("epoch", epoch)
-        formatter.since(.reef) { $0.int("flags", flags) }
+        formatter.since(.quincy) { $0.int("flags", flags) }
         formatter.int("active_gid", Int64(bitPattern: activeGID))
         formatter.string("active_name", activeName)
         formatter.dump("active_addrs", activeAddresses)

@@ -125,13 +125,13 @@ extension MgrMap: CephRecord, TailKeeping {
     }
 
     private static let versions: RecordVersions = [
-        .nautilus: 8, .octopus: 11, .pacific: 12, .reef: 13, .squid: 14,
+        .nautilus: 8, .octopus: 11, .pacific: 12, .quincy: 13, .squid: 14,
     ]
 
     /// Readers from before nautilus get version 5.
     public func encode(into encoder: inout CephEncoder) {
         let hasNewerFields =
-            flags != 0 && encoder.level < .reef || !forceDisabledModules.isEmpty
+            flags != 0 && encoder.level < .quincy || !forceDisabledModules.isEmpty
             || unknownTail.isNewer(than: Self.versions)
         encoder.keepingFields(of: .squid, if: hasNewerFields) { encodeFields(into: &$0) }
     }
@@ -152,7 +152,7 @@ extension MgrMap: CephRecord, TailKeeping {
             body.encode(lastFailureOSDEpoch, since: .octopus)
             body.encode(clients.map(\.addresses), since: .octopus)
             body.encode(clients.map(\.name), since: .pacific)
-            body.encode(flags, since: .reef)
+            body.encode(flags, since: .quincy)
             body.encode(forceDisabledModules, since: .squid)
         }
     }

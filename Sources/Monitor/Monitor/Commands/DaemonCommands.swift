@@ -31,7 +31,7 @@ struct DaemonCommands: MonitorComponent {
                     formatter.object("version") { section in
                         var overall: CephMap<String, Int> = [:]
                         // Up to 16.2, kinds without daemons are shown too.
-                        for (kind, counts) in kinds where call.release < .reef || !counts.isEmpty {
+                        for (kind, counts) in kinds where call.release < .quincy || !counts.isEmpty {
                             counts.dump(kind, to: &section)
                             for (version, count) in counts { overall[version, default: 0] += count }
                         }

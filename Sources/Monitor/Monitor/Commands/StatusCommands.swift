@@ -27,7 +27,7 @@ enum StatusCommands {
             }
             var formatter = CephFormatter(style, release: call.release)
             formatter.object("health") { report.dump(to: &$0, withDetail: isDetailed) }
-            return .reply(CommandReply(text: formatter.text + (call.release >= .reef ? "\n" : "")))
+            return .reply(CommandReply(text: formatter.text + (call.release >= .quincy ? "\n" : "")))
         },
         .monitor("time-sync-status") { monitor, call in
             .reply(

@@ -46,7 +46,7 @@ struct AuthEntityCommands: AuthCommands {
             throw CommandError(.invalid, "auth import: no caps supplied")
         }
         try service.add(all: keyring.keys.map { .add($0.key, $0.value) })
-        return .propose(CommandReply(status: call.beforeReef("imported keyring")))
+        return .propose(CommandReply(status: call.beforeQuincy("imported keyring")))
     }
 
     /// Returns nil if the keyring has thousands of keys. Another thread then parses it, and the command runs again.
@@ -149,10 +149,11 @@ struct AuthEntityCommands: AuthCommands {
     private func remove(_ call: CommandCall) throws -> RequestOutcome {
         let name = try entity(call)
         guard service.auth(of: name) != nil else {
-            return .reply(CommandReply(status: call.release >= .reef ? "" : "entity \(name) does not exist"))
+            return .reply(
+                CommandReply(status: call.release >= .quincy ? "" : "entity \(name) does not exist"))
         }
         try service.add(.remove(name, EntityAuth()))
-        return .propose(CommandReply(status: call.release >= .reef ? "" : "updated"))
+        return .propose(CommandReply(status: call.release >= .quincy ? "" : "updated"))
     }
 }
 

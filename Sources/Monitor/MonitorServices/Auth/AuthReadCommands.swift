@@ -28,12 +28,12 @@ struct AuthReadCommands: AuthCommands {
     private func export(_ call: CommandCall) throws -> CommandReply {
         let all = KeyRing(service.state.keys)
         guard let name = try namedEntity(call) else {
-            return call.keyring(all, status: call.beforeReef("exported master keyring"))
+            return call.keyring(all, status: call.beforeQuincy("exported master keyring"))
         }
         guard let auth = all.keys[name] else {
             throw CommandError(.noEntry, "no key for \(EntityAuth())")
         }
-        return call.keyring(KeyRing([name: auth]), status: call.beforeReef("export \(auth)"))
+        return call.keyring(KeyRing([name: auth]), status: call.beforeQuincy("export \(auth)"))
     }
 
     private func get(_ call: CommandCall) throws -> CommandReply {
@@ -41,7 +41,7 @@ struct AuthReadCommands: AuthCommands {
         guard let auth = service.auth(of: name) else {
             throw CommandError(.noEntry, "failed to find \(name) in keyring")
         }
-        return call.keyring(KeyRing([name: auth]), status: call.beforeReef("exported keyring for \(name)"))
+        return call.keyring(KeyRing([name: auth]), status: call.beforeQuincy("exported keyring for \(name)"))
     }
 
     private func key(_ call: CommandCall) throws -> CommandReply {
@@ -58,7 +58,7 @@ struct AuthReadCommands: AuthCommands {
         var reply = call.reply(plain: all.listing) { formatter in
             formatter.object("auth") { all.dump("auth_dump", withPendingKeys: false, to: &$0) }
         }
-        if call.style == nil, call.release < .reef { reply.status = "installed auth entries:\n" }
+        if call.style == nil, call.release < .quincy { reply.status = "installed auth entries:\n" }
         return reply
     }
 }
@@ -72,7 +72,7 @@ extension CommandCall {
     }
 
     /// Returns the status text only before release 18; later monitors omit it.
-    func beforeReef(_ status: String) -> String { release < .reef ? status : "" }
+    func beforeQuincy(_ status: String) -> String { release < .quincy ? status : "" }
 
     /// A single key in the requested format.
     func key(_ key: CryptoKey, plain: String) -> CommandReply {

@@ -203,7 +203,7 @@ private struct FileSystemCaps {
 
     /// The lenient check up to 18.2, which leaves most validation to the daemon that parses the capability.
     private static func checkLoosely(_ permissions: String, at release: CephRelease) throws {
-        if release >= .reef {
+        if release >= .quincy {
             guard permissions != "*" else { return }
             guard permissions == "all" || permissions.hasPrefix("r") else {
                 throw CommandError(

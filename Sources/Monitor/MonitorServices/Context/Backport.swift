@@ -40,8 +40,7 @@ extension MonitorSettings {
     /// The options that the configuration database accepts besides those of the cluster's version, where no program has verified
     /// that table. A daemon ignores an option that it does not know.
     package var toleratedOptions: ConfigOptionTable? {
-        if release == .quincy { return .at(.reef) }
-        guard version.isVendorBuild, release >= .reef else { return nil }
+        guard version.isVendorBuild, release >= .quincy else { return nil }
         return .at(release < .tentacle ? .tentacle : .newest)
     }
 }

@@ -56,7 +56,7 @@ package struct ProgramVersion: Hashable, Sendable {
         let (number, commit): (String, String) =
             switch release {
             case ...CephRelease.pacific: (MonitorVersion.short, MonitorVersion.commit)
-            case .quincy: ("17.2.7", "b12291d110049b2f35e32e0de30d70e9a4c060d2")
+            case .quincy: ("17.2.9", "69bf48f20731a4b0d742613f6c6335ccb54dd217")
             case .reef: ("18.2.7", "6b0e988052ec84cf2d4a54ff9bbbc5e720b621ad")
             case .squid: ("19.2.3", "c92aebb279828e9c3c1f5d24613efca272649e62")
             case .tentacle: ("20.2.4", "7f793731f1b39eb4f465e960113d2363c311b964")

@@ -49,7 +49,7 @@ extension MDSMapService {
     func message(_ mdsMap: MDSMap) -> MMDSMap {
         MMDSMap(
             fsid: context.monmap.fsid, epoch: mdsMap.epoch, encoded: context.encoded(mdsMap),
-            fsName: context.release < .reef ? mdsMap.fsName : "", release: context.release)
+            fsName: context.release < .quincy ? mdsMap.fsName : "", release: context.release)
     }
 
     /// An MDS gets the map of its own file system. A client gets the one that it names, or the default one; nil if

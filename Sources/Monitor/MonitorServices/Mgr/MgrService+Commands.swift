@@ -21,7 +21,7 @@ extension MgrService {
         .read("mgr module ls") {
             service, call in
             let release = service.context.monmap.minMonRelease
-            guard call.style != nil || call.release < .reef else {
+            guard call.style != nil || call.release < .quincy else {
                 return CommandReply(text: service.map.moduleTable(for: release))
             }
             return call.formatted(.jsonPretty) { formatter in

@@ -54,7 +54,7 @@ struct MonMapReadCommands: MonMapCommands {
         let quorum = context.quorum.members.sorted()
         guard call.style != nil else {
             let excluded = map.disallowedLeaders.joined(separator: ",")
-            let summary = map.summary + (call.release >= .reef ? " disallowed_leaders: {\(excluded)}" : "")
+            let summary = map.summary + (call.release >= .quincy ? " disallowed_leaders: {\(excluded)}" : "")
             return
                 "\(summary), election epoch \(context.quorum.epoch), leader \(context.quorum.leader) \(leader)"
                 + ", quorum \(quorum.map(String.init).joined(separator: ","))"

@@ -21,6 +21,11 @@ struct DifferentialTests {
         try await compare(at: .reef, root: CephRoot.reef)
     }
 
+    @Test(.enabled(if: CephRoot.quincy != nil, "CEPH_QUINCY_ROOT is not set"))
+    func `Random requests have the same effects as with ceph-mon 17.2`() async throws {
+        try await compare(at: .quincy, root: CephRoot.quincy)
+    }
+
     @Test(.enabled(if: CephRoot.squid != nil, "CEPH_SQUID_ROOT is not set"))
     func `Random requests have the same effects as with ceph-mon 19.2`() async throws {
         try await compare(at: .squid, root: CephRoot.squid)
@@ -43,6 +48,11 @@ struct DifferentialTests {
     @Test(.enabled(if: CephRoot.reef != nil, "CEPH_REEF_ROOT is not set"))
     func `Subscribers and daemons receive the same messages as from ceph-mon 18.2`() async throws {
         try await compareDeliveries(at: .reef, root: CephRoot.reef)
+    }
+
+    @Test(.enabled(if: CephRoot.quincy != nil, "CEPH_QUINCY_ROOT is not set"))
+    func `Subscribers and daemons receive the same messages as from ceph-mon 17.2`() async throws {
+        try await compareDeliveries(at: .quincy, root: CephRoot.quincy)
     }
 
     @Test(.enabled(if: CephRoot.squid != nil, "CEPH_SQUID_ROOT is not set"))

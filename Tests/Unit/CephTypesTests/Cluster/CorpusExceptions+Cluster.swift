@@ -49,7 +49,7 @@ extension CorpusExceptions {
                         "ab454a0ca27001ed5ad004dd018102be",
                     ], beforeXattrs, of: "18.2.0")),
         earlier: [
-            "18.2.0/MgrMap": (.quincy, beforeMgrFlags),
+            "18.2.0/MgrMap": (.pacific, beforeMgrFlags),
             "19.2.0-404-g78ddc7f9027/MgrMap": (.reef, beforeBackports),
             "19.2.0-404-g78ddc7f9027/MonMap": (.reef, beforeBackports),
             "19.2.0-404-g78ddc7f9027/mon_info_t": (.reef, beforeBackports),

@@ -8,8 +8,8 @@ import Testing
 /// Recorded ceph-mon replies in `Tests/Fixtures/config`. `help-hashes.txt` lists every option of 16.2.15 in
 /// the order of `config ls`, with the hashes of `config help -f json` and `config help`. The files for 18.2.7
 /// and 20.2.4 start with the hash of `config ls`, followed by the options that differ (`-` for a removed
-/// option). The files for 19.2.9 and 21.2.2 have only the options that differ from 18.2.7 and 20.2.4, with Debian's directories
-/// in place of those of their builds. Ceph's descriptions are not kept: the hashes and the `help-NAME` files are of replies with `desc` and
+/// option). The files for 17.2.9, 19.2.9 and 21.2.2 have only the options that differ from the release before, with Debian's
+/// directories in place of those of their builds. Ceph's descriptions are not kept: the hashes and the `help-NAME` files are of replies with `desc` and
 /// `long_desc` blank. `values.json` has the results of `config set` for sample values.
 enum ConfigFixtures {
     static func text(_ name: String) throws -> String {
@@ -85,7 +85,7 @@ struct ConfigOptionTests {
     }
 
     @Test(arguments: [
-        (CephRelease.reef, 7, ["reef"]),
+        (CephRelease.quincy, 9, ["quincy"]), (.reef, 7, ["reef"]),
         (.squid, 9, ["reef", "squid"]), (.tentacle, 4, ["reef", "tentacle"]),
         (.umbrella, 2, ["reef", "tentacle", "umbrella"]),
     ])
@@ -99,8 +99,8 @@ struct ConfigOptionTests {
             let hashes = ConfigFixtures.helpWithoutProse(option).map(ConfigFixtures.hash)
             #expect(hashes == real.options[option.name], "\(ConfigFixtures.json(option))\n\(option.help)")
         }
-        // The orders of 19.2 and 21.2 are not followed.
-        guard release != .squid, release != .umbrella else { return }
+        // The orders of 17.2, 19.2 and 21.2 are not followed.
+        guard [.reef, .tentacle].contains(release) else { return }
         #expect(ConfigFixtures.hash(table.listedNames.map { $0 + "\n" }.joined()) == real.order)
     }
 

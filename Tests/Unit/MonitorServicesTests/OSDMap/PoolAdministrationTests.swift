@@ -41,7 +41,7 @@ import Testing
     }
 
     @Test func `a name that is reserved or taken is not given to a pool`() throws {
-        let ceph = try OSDMapConsole(pools: ["p", "q"], release: .quincy)
+        let ceph = try OSDMapConsole(pools: ["p", "q"], release: .reef)
         let reserved = "pool names beginning with . are not allowed"
         try ceph.ignores("osd pool create pool=.x", reserved)
         try ceph.ignores("osd pool rename srcpool=p destpool=.x", reserved)

@@ -44,16 +44,16 @@ extension OptionDeclarations {
          Objects processed in parallel by whole-image operations such as remove, resize and flatten
         rbd_balance_snap_reads bool advanced @rbd
          Spread reads of snapshots over all replicas instead of using only the primary OSD
-        +reef &rbd_read_from_replica_policy
+        +quincy &rbd_read_from_replica_policy
         rbd_localize_snap_reads bool advanced @rbd
          Read snapshots from the nearest replica, going by the client's crush_location
-        +reef &rbd_read_from_replica_policy
+        +quincy &rbd_read_from_replica_policy
         rbd_balance_parent_reads bool advanced @rbd
          Spread reads of a clone's parent image over all replicas instead of using only the primary OSD
-        +reef &rbd_read_from_replica_policy
+        +quincy &rbd_read_from_replica_policy
         rbd_localize_parent_reads bool advanced @rbd
          Read a clone's parent image from the nearest replica, going by the client's crush_location
-        +reef &rbd_read_from_replica_policy
+        +quincy &rbd_read_from_replica_policy
         rbd_sparse_read_threshold_bytes size advanced @rbd =65536
          Smallest extent that librbd fetches with a sparse read, which omits holes; 0 means the object size
         rbd_readahead_trigger_requests uint advanced @rbd =10
@@ -91,7 +91,7 @@ extension OptionDeclarations {
          Start a Blkin (Zipkin) trace for every librbd I/O request
         rbd_validate_pool bool advanced @rbd =true
          Check that a pool supports self-managed snapshots and overwrites before its first image is created
-        +reef bool dev =true
+        +quincy bool dev =true
         rbd_validate_names bool advanced @rbd =true
          Make the rbd tool reject pool, image and snapshot names that contain '/' or '@'
         rbd_invalidate_object_map_on_timeout bool dev @rbd =true
@@ -186,7 +186,7 @@ extension OptionDeclarations {
          Seconds for which an image can sustain the rate in rbd_qos_write_bps_burst
         rbd_qos_schedule_tick_min uint advanced @rbd <1 =50
          Shortest interval, in milliseconds, at which librbd's QoS throttles release waiting I/O
-        rbd_qos_exclude_ops str advanced +reef !runtime @rbd
+        rbd_qos_exclude_ops str advanced +quincy !runtime @rbd
          Operations that bypass the QoS limits, as a bit mask or comma-separated names such as discard
         rbd_discard_on_zeroed_write_same bool advanced @rbd =true
          Treat a write-same of zeros as a discard, which frees the space
@@ -257,43 +257,43 @@ extension OptionDeclarations {
         rbd_mirror_memory_cache_autotune_interval float dev @rbd-mirror &rbd_mirror_memory_autotune =30
         immutable_object_cache_path str advanced @immutable-objet-cache =/tmp/ceph_immutable_object_cache
          Directory in which ceph-immutable-object-cache stores the objects of parent images
-        +reef @immutable-object-cache
+        +quincy @immutable-object-cache
         immutable_object_cache_sock str advanced @immutable-objet-cache \
         =/var/run/ceph/immutable_object_cache_sock
          Unix socket on which librbd clients reach ceph-immutable-object-cache
-        +reef @immutable-object-cache
+        +quincy @immutable-object-cache
         immutable_object_cache_max_size size advanced @immutable-objet-cache =1073741824
          Disk space that ceph-immutable-object-cache may fill
-        +reef @immutable-object-cache
+        +quincy @immutable-object-cache
         immutable_object_cache_max_inflight_ops uint advanced @immutable-objet-cache =128
          Objects that ceph-immutable-object-cache fetches from RADOS at the same time
-        +reef @immutable-object-cache
+        +quincy @immutable-object-cache
         immutable_object_cache_client_dedicated_thread_num uint advanced @immutable-objet-cache =2
          Threads in each client that handle replies from ceph-immutable-object-cache
-        +reef @immutable-object-cache
+        +quincy @immutable-object-cache
         immutable_object_cache_watermark float advanced @immutable-objet-cache =0.9
          Fraction of immutable_object_cache_max_size at which least recently used objects are evicted
-        +reef @immutable-object-cache
+        +quincy @immutable-object-cache
         immutable_object_cache_qos_schedule_tick_min millisecs advanced @immutable-objet-cache <1 =50
          Shortest interval at which the immutable object cache's throttles are refilled
-        +reef @immutable-object-cache
+        +quincy @immutable-object-cache
         immutable_object_cache_qos_iops_limit uint advanced @immutable-objet-cache
          Objects per second that the immutable object cache may fetch from RADOS; 0 is unlimited
-        +reef @immutable-object-cache
+        +quincy @immutable-object-cache
         immutable_object_cache_qos_iops_burst uint advanced @immutable-objet-cache
          Peak fetches per second briefly allowed above immutable_object_cache_qos_iops_limit
-        +reef @immutable-object-cache
+        +quincy @immutable-object-cache
         immutable_object_cache_qos_iops_burst_seconds secs advanced @immutable-objet-cache <1 =1
          How long the cache can sustain the rate in immutable_object_cache_qos_iops_burst
-        +reef @immutable-object-cache
+        +quincy @immutable-object-cache
         immutable_object_cache_qos_bps_limit uint advanced @immutable-objet-cache
          Bytes per second that the immutable object cache may fetch from RADOS; 0 is unlimited
-        +reef @immutable-object-cache
+        +quincy @immutable-object-cache
         immutable_object_cache_qos_bps_burst uint advanced @immutable-objet-cache
          Peak bytes per second briefly allowed above immutable_object_cache_qos_bps_limit
-        +reef @immutable-object-cache
+        +quincy @immutable-object-cache
         immutable_object_cache_qos_bps_burst_seconds secs advanced @immutable-objet-cache <1 =1
          How long the cache can sustain the rate in immutable_object_cache_qos_bps_burst
-        +reef @immutable-object-cache
+        +quincy @immutable-object-cache
         """
 }

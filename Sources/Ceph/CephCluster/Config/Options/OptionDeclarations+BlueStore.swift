@@ -19,9 +19,9 @@ extension OptionDeclarations {
          Microseconds before the first retry of a refused I/O submission; the delay doubles each time
         bdev_block_size size advanced =4096
          Unit to which BlueStore aligns all I/O on a block device
-        bdev_read_buffer_alignment size advanced +reef =4096
+        bdev_read_buffer_alignment size advanced +quincy =4096
          Memory alignment of the buffers that receive block device reads
-        bdev_read_preallocated_huge_buffers str advanced +reef &bluestore_max_blob_size
+        bdev_read_preallocated_huge_buffers str advanced +quincy &bluestore_max_blob_size
          Huge-page read buffers to reserve, as comma-separated SIZE=COUNT pairs with sizes in bytes
         bdev_debug_aio bool dev
         bdev_debug_aio_suicide_timeout float dev =60
@@ -82,7 +82,7 @@ extension OptionDeclarations {
          Frame RocksDB WAL writes with their length, which saves a BlueFS metadata sync; older releases \
         cannot read it
         bluefs_allocator str dev |bitmap |stupid |avl |hybrid =hybrid
-        +reef |bitmap |stupid |avl |btree |hybrid
+        +quincy |bitmap |stupid |avl |btree |hybrid
         +reef.8 |bitmap |stupid |avl |btree |hybrid |hybrid_btree2
         bluefs_log_replay_check_allocations bool advanced =true
          Detect extents that are allocated or freed twice while BlueFS replays its journal at mount
@@ -104,7 +104,7 @@ extension OptionDeclarations {
         +tentacle &bluefs_check_volume_selector_on_mount
         bluestore_bluefs bool dev !create =true
         bluestore_bluefs_env_mirror bool dev !create
-        bluestore_bluefs_max_free size advanced +reef =10737418240
+        bluestore_bluefs_max_free size advanced +quincy =10737418240
          Former cap on unused space assigned to BlueFS on the main device; current releases do not read it
         bluestore_bluefs_alloc_failure_dump_interval float advanced
          Minimum seconds between log dumps of the allocator's state when BlueFS cannot allocate; 0 never dumps
@@ -117,7 +117,7 @@ extension OptionDeclarations {
         bluestore_block_create bool dev !create &bluestore_block_path &bluestore_block_size =true
         bluestore_block_db_path str dev !create
         bluestore_block_db_size uint dev !create
-        +reef size dev =0
+        +quincy size dev =0
         bluestore_block_db_create bool dev !create &bluestore_block_db_path &bluestore_block_db_size
         bluestore_block_wal_path str dev !create
         bluestore_block_wal_size size dev !create =100663296
@@ -147,7 +147,7 @@ extension OptionDeclarations {
         bluestore_min_alloc_size_ssd size advanced !create &bluestore_min_alloc_size =4096
          Allocation unit of OSDs created on SSDs, unless bluestore_min_alloc_size is set
         bluestore_debug_enforce_min_alloc_size uint dev +tentacle !startup &bluestore_min_alloc_size
-        bluestore_use_optimal_io_size_for_min_alloc_size bool advanced +reef !create \
+        bluestore_use_optimal_io_size_for_min_alloc_size bool advanced +quincy !create \
         &bluestore_min_alloc_size
          Take a new OSD's allocation unit from the optimal I/O size that its device reports
         bluestore_max_alloc_size size advanced !create
@@ -175,7 +175,7 @@ extension OptionDeclarations {
         =8192
          Compression chunk size for randomly accessed objects on SSDs, unless \
         bluestore_compression_min_blob_size is set
-        +reef =65536
+        +quincy =65536
         bluestore_compression_max_blob_size size advanced !runtime
          Chunk size for compressing objects hinted as sequentially read and never overwritten; 0 uses the \
         _hdd or _ssd variant

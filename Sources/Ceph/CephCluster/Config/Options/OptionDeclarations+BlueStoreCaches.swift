@@ -21,14 +21,14 @@ extension OptionDeclarations {
         bluestore_cache_kv_onode_ratio float dev &bluestore_cache_size =0.04
         bluestore_cache_autotune bool dev &bluestore_cache_size &bluestore_cache_meta_ratio =true
         bluestore_cache_autotune_interval float dev &bluestore_cache_autotune =5
-        bluestore_cache_age_bin_interval float dev +reef &bluestore_cache_age_bins_kv \
+        bluestore_cache_age_bin_interval float dev +quincy &bluestore_cache_age_bins_kv \
         &bluestore_cache_age_bins_kv_onode &bluestore_cache_age_bins_meta &bluestore_cache_age_bins_data =1
-        bluestore_cache_age_bins_kv str dev +reef &bluestore_cache_age_bin_interval =1 2 6 24 120 720 0 0 0 0
-        bluestore_cache_age_bins_kv_onode str dev +reef &bluestore_cache_age_bin_interval =0 0 0 0 0 0 0 0 0 \
+        bluestore_cache_age_bins_kv str dev +quincy &bluestore_cache_age_bin_interval =1 2 6 24 120 720 0 0 0 0
+        bluestore_cache_age_bins_kv_onode str dev +quincy &bluestore_cache_age_bin_interval =0 0 0 0 0 0 0 0 0 \
         720
-        bluestore_cache_age_bins_meta str dev +reef &bluestore_cache_age_bin_interval =1 2 6 24 120 720 0 0 \
+        bluestore_cache_age_bins_meta str dev +quincy &bluestore_cache_age_bin_interval =1 2 6 24 120 720 0 0 \
         0 0
-        bluestore_cache_age_bins_data str dev +reef &bluestore_cache_age_bin_interval =1 2 6 24 120 720 0 0 \
+        bluestore_cache_age_bins_data str dev +quincy &bluestore_cache_age_bin_interval =1 2 6 24 120 720 0 0 \
         0 0
         bluestore_alloc_stats_dump_interval float dev =86400
         bluestore_kvbackend str dev !create =rocksdb
@@ -41,7 +41,7 @@ extension OptionDeclarations {
          For testing: choose between the two BlueStore write paths at random each time the OSD starts
         bluestore_allocator str advanced |bitmap |stupid |avl |hybrid |zoned =hybrid
          Data structure that tracks and allocates free space on an OSD's main device
-        +reef |bitmap |stupid |avl |btree |hybrid |zoned
+        +quincy |bitmap |stupid |avl |btree |hybrid |zoned
         +reef.8 |bitmap |stupid |avl |btree |hybrid |zoned |hybrid_btree2
         +squid |bitmap |stupid |avl |btree |hybrid |hybrid_btree2
         bluestore_freelist_blocks_per_key size dev =128
@@ -67,19 +67,19 @@ extension OptionDeclarations {
         bluestore_rocksdb_cfs str dev =m(3) p(3,0-12) O(3,0-13)=block_cache={type=binned_lru} L P
         +reef =m(3) p(3,0-12) O(3,0-13)=block_cache={type=binned_lru} L=min_write_buffer_number_to_merge=32 \
         P=min_write_buffer_number_to_merge=32
-        bluestore_async_db_compaction bool dev +reef =true
-        bluestore_qfsck_on_mount bool dev +reef =true
+        bluestore_async_db_compaction bool dev +quincy =true
+        bluestore_qfsck_on_mount bool dev +quincy =true
         bluestore_fsck_on_mount bool dev
         bluestore_fsck_on_mount_deep bool dev
         bluestore_fsck_quick_fix_on_mount bool dev
         bluestore_fsck_on_umount bool dev
-        bluestore_allocation_from_file bool dev +reef =true
+        bluestore_allocation_from_file bool dev +quincy =true
         bluestore_allocation_recovery_threads uint basic +umbrella !startup &bluestore_allocation_from_file
          Threads that rebuild the allocation map after an unclean stop
         bluestore_debug_fast_recovery_compare_chance float dev +umbrella !startup \
         &bluestore_allocation_recovery_threads
          For tests: how often both ways of rebuilding the allocation map run and are compared
-        bluestore_debug_inject_allocation_from_file_failure float dev +reef
+        bluestore_debug_inject_allocation_from_file_failure float dev +quincy
         bluestore_fsck_on_umount_deep bool dev
         bluestore_fsck_on_mkfs bool dev =true
         bluestore_fsck_on_mkfs_deep bool dev
@@ -148,12 +148,12 @@ extension OptionDeclarations {
         bluestore_fragmentation_check_period uint basic +squid !runtime \
         &bluestore_warn_on_free_fragmentation =3600
          Seconds between computations of the free-space fragmentation score; 0 turns them off
-        bluestore_slow_ops_warn_lifetime uint advanced +reef &bluestore_slow_ops_warn_threshold \
-        &osd_op_complaint_time =86400
+        bluestore_slow_ops_warn_lifetime uint advanced +quincy =86400
          Seconds for which a slow operation counts toward BLUESTORE_SLOW_OP_ALERT
-        bluestore_slow_ops_warn_threshold uint advanced +reef &bluestore_slow_ops_warn_lifetime \
-        &osd_op_complaint_time =1
+        +reef &bluestore_slow_ops_warn_threshold &osd_op_complaint_time
+        bluestore_slow_ops_warn_threshold uint advanced +quincy =1
          Slow operations within bluestore_slow_ops_warn_lifetime that raise BLUESTORE_SLOW_OP_ALERT
+        +reef &bluestore_slow_ops_warn_lifetime &osd_op_complaint_time
         bluestore_slow_scrub_ops_warn_threshold uint advanced +umbrella &bluestore_slow_ops_warn_threshold =1
          How many slow scrub operations cause a health warning
         bluestore_fsck_error_on_no_per_pool_omap bool advanced
@@ -200,7 +200,7 @@ extension OptionDeclarations {
          With io_uring, let a kernel thread poll the submission queue, which saves system calls
         bluestore_kv_sync_util_logging_s float advanced !runtime =10
          Seconds between log lines on how idle BlueStore's RocksDB commit thread is; 0 turns them off
-        bluestore_fail_eio bool dev +reef !runtime
+        bluestore_fail_eio bool dev +quincy !runtime
         bluestore_zero_block_detection bool dev +quincy !runtime
         bluestore_bluefs_warn_ratio float basic +umbrella !runtime =0.06
          Warn when BlueFS is larger than this share of the main device; 1 never warns

@@ -34,7 +34,7 @@ extension OptionDeclarations {
          Service whose DNS SRV records list the monitors, looked up when none are configured
         container_image str basic !startup =docker.io/ceph/daemon-base:latest-pacific-devel
          Image from which cephadm deploys this daemon
-        +reef =docker.io/ceph/daemon-base:latest-master-devel
+        +quincy =docker.io/ceph/daemon-base:latest-master-devel
         no_config_file bool advanced !no_mon_update !startup @common #config
          Start without searching for a ceph.conf, and without a warning that none was found
         lockdep bool dev !no_mon_update !startup @common
@@ -112,30 +112,30 @@ extension OptionDeclarations {
          Stamp log entries from a cheaper clock with about millisecond resolution
         clog_to_monitors str advanced !runtime =default=true
          Whether a daemon submits its cluster log entries to the monitors, as CHANNEL=BOOL pairs
-        +reef @mgr @osd @mds
+        +quincy @mgr @osd @mds
         clog_to_syslog str advanced !runtime =false
          Whether a daemon copies its own cluster log entries to syslog, for all channels or per channel
-        +reef @mon @mgr @osd @mds
+        +quincy @mon @mgr @osd @mds
         clog_to_syslog_level str advanced !runtime &clog_to_syslog =info
          Lowest severity that clog_to_syslog copies, for all channels or per channel
-        +reef @mon @mgr @osd @mds
+        +quincy @mon @mgr @osd @mds
         clog_to_syslog_facility str advanced !runtime &clog_to_syslog =default=daemon audit=local0
          Syslog facility under which clog_to_syslog writes, as CHANNEL=FACILITY pairs
-        +reef @mon @mgr @osd @mds
+        +quincy @mon @mgr @osd @mds
         clog_to_graylog str advanced !runtime =false
          Whether a daemon copies its own cluster log entries to Graylog, for all channels or per channel
-        +reef @mon @mgr @osd @mds
+        +quincy @mon @mgr @osd @mds
         clog_to_graylog_host str advanced !runtime &clog_to_graylog =127.0.0.1
          Graylog server for clog_to_graylog, for all channels or per channel
-        +reef @mon @mgr @osd @mds
+        +quincy @mon @mgr @osd @mds
         clog_to_graylog_port str advanced !runtime &clog_to_graylog =12201
          UDP port on clog_to_graylog_host, for all channels or per channel
-        +reef @mon @mgr @osd @mds
+        +quincy @mon @mgr @osd @mds
         mon_cluster_log_to_stderr bool advanced !runtime @mon &log_stderr_prefix
          Print committed cluster log entries on the monitor's standard error
         mon_cluster_log_to_syslog str advanced !runtime @mon =default=false
          Whether monitors copy committed cluster log entries to syslog, as CHANNEL=BOOL pairs
-        mon_cluster_log_to_syslog_level str advanced -reef !runtime @mon &mon_cluster_log_to_syslog =info
+        mon_cluster_log_to_syslog_level str advanced -quincy !runtime @mon &mon_cluster_log_to_syslog =info
          Lowest severity of the cluster log entries that monitors copy to syslog
         mon_cluster_log_to_syslog_facility str advanced !runtime @mon &mon_cluster_log_to_syslog =daemon
          Syslog facility under which monitors write the cluster log, for all channels or per channel
@@ -144,9 +144,9 @@ extension OptionDeclarations {
         mon_cluster_log_file str advanced !runtime @mon &mon_cluster_log_to_file \
         =default=/var/log/ceph/$cluster.$channel.log cluster=/var/log/ceph/$cluster.log
          Files in which each monitor keeps the cluster log, as CHANNEL=PATH pairs
-        mon_cluster_log_level str advanced +reef !runtime @mon &mon_cluster_log_file =debug
+        mon_cluster_log_level str advanced +quincy !runtime @mon &mon_cluster_log_file =debug
          Lowest severity of the cluster log entries that monitors write to files and other outputs
-        mon_cluster_log_file_level str advanced -reef !runtime @mon &mon_cluster_log_file =debug
+        mon_cluster_log_file_level str advanced -quincy !runtime @mon &mon_cluster_log_file =debug
          Lowest severity of the cluster log entries that monitors write to mon_cluster_log_file
         mon_cluster_log_to_graylog str advanced !runtime @mon =false
          Whether monitors copy committed cluster log entries to Graylog, for all channels or per channel
@@ -156,7 +156,7 @@ extension OptionDeclarations {
          UDP port on mon_cluster_log_to_graylog_host, for all channels or per channel
         mon_cluster_log_to_journald str advanced +quincy !runtime @mon =false
          Whether monitors copy committed cluster log entries to the systemd journal
-        mon_log_max uint advanced +reef @mon =10000
+        mon_log_max uint advanced +quincy @mon =10000
          Number of cluster log entries per channel that stay in the monitor's store for 'ceph log last'
         enable_experimental_unrecoverable_data_corrupting_features str advanced !runtime
          Names of experimental features to unlock, or * for all; they can destroy data
@@ -195,7 +195,7 @@ extension OptionDeclarations {
         keyring str advanced !no_mon_update !startup &key &keyfile \
         =/etc/ceph/$cluster.$name.keyring,/etc/ceph/$cluster.keyring,/etc/ceph/keyring,/etc/ceph/keyring.bin,
          Keyring files to search for this entity's cephx key; the first that exists is used
-        +reef \
+        +quincy \
         =/etc/ceph/$cluster.$name.keyring,/etc/ceph/$cluster.keyring,/etc/ceph/keyring,/etc/ceph/keyring.bin
         heartbeat_interval int advanced !startup =5
          Seconds between a process's checks that its own worker threads are making progress

@@ -48,7 +48,7 @@ extension OptionDeclarations {
         client_debug_getattr_caps bool dev @mds_client
         client_debug_force_sync_read bool dev @mds_client
         client_debug_inject_tick_delay secs dev @mds_client
-        client_debug_inject_features str dev +reef !startup @mds_client
+        client_debug_inject_features str dev +quincy !startup @mds_client
         client_max_inline_size size dev @mds_client =4096
         client_inject_release_failure bool dev @mds_client
         client_inject_fixed_oldest_tid bool dev @mds_client
@@ -166,21 +166,21 @@ extension OptionDeclarations {
          Memory that Seastar manages in one crimson OSD
         crimson_reactor_backend str advanced +umbrella !startup @osd |io_uring |linux-aio |epoll
          The I/O mechanism of Seastar's reactors
-        exporter_sock_dir str advanced +reef !runtime @ceph-exporter =/var/run/ceph/
+        exporter_sock_dir str advanced +quincy !runtime @ceph-exporter =/var/run/ceph/
          Directory in which ceph-exporter looks for the admin sockets of the host's daemons
-        exporter_addr str advanced +reef @ceph-exporter =0.0.0.0
+        exporter_addr str advanced +quincy @ceph-exporter =0.0.0.0
          IP address on which ceph-exporter serves Prometheus metrics
-        exporter_http_port int advanced +reef @ceph-exporter =9926
+        exporter_http_port int advanced +quincy @ceph-exporter =9926
          TCP port on which ceph-exporter serves Prometheus metrics
         exporter_cert_file str advanced +tentacle @ceph-exporter
          Certificate file with which ceph-exporter serves HTTPS; needs exporter_key_file
         exporter_key_file str advanced +tentacle @ceph-exporter
          Private key file that belongs to exporter_cert_file
-        exporter_prio_limit int advanced +reef !runtime @ceph-exporter =5
+        exporter_prio_limit int advanced +quincy !runtime @ceph-exporter =5
          Lowest priority of perf counter that ceph-exporter publishes
-        exporter_stats_period int advanced +reef !runtime @ceph-exporter =5
+        exporter_stats_period int advanced +quincy !runtime @ceph-exporter =5
          Seconds between ceph-exporter's polls of the daemons' perf counters
-        exporter_sort_metrics bool advanced +reef !runtime @ceph-exporter =true
+        exporter_sort_metrics bool advanced +quincy !runtime @ceph-exporter =true
          Group ceph-exporter's output by metric name, in sorted order
         """
 }

@@ -161,7 +161,7 @@ extension OptionDeclarations {
         journal_replay_from int dev
         mgr_stats_threshold int advanced <0 >11 =5
          Lowest priority of perf counter that daemons report to the manager
-        +reef @mgr
+        +quincy @mgr
         mgr_module_monitor_interval int advanced +umbrella @mgr <0 =5
          Seconds between samples of the CPU and memory that manager modules use
         journal_zero_on_create bool dev
@@ -191,15 +191,15 @@ extension OptionDeclarations {
         mgr_standby_modules bool advanced =true
          Run modules such as the dashboard on standby managers too, where they typically redirect to the \
         active one
-        +reef @mgr
+        +quincy @mgr
         mgr_disabled_modules str advanced !startup @mgr &mgr_module_path =diskprediction_local
          Comma-separated modules that the manager skips when it scans mgr_module_path
-        +reef =
+        +quincy =
         mgr_subinterpreter_modules str advanced +tentacle !startup @mgr
          Manager modules that each run in their own Python subinterpreter; * selects all
         mgr_initial_modules str basic !no_mon_update !cluster_create @mon =restful iostat nfs
          Space-separated manager modules enabled when a cluster is created; later changes have no effect
-        +reef @mon @common @mgr
+        +quincy @mon @common @mgr
         +tentacle =iostat nfs nvmeof
         mgr_module_load_delay millisecs dev +squid !runtime @mgr &mgr_module_load_delay_name
         mgr_module_load_delay_name str dev +squid !runtime @mgr &mgr_module_load_delay

@@ -86,11 +86,11 @@ extension OptionDeclarations {
         rgw_cache_lru_size int advanced @rgw &rgw_cache_enabled =10000
          Entries that the gateway's metadata cache holds before it evicts the least recently used
         +squid =25000
-        rgw_socket_path str advanced -reef @rgw &rgw_fcgi_socket_backlog
+        rgw_socket_path str advanced -quincy @rgw &rgw_fcgi_socket_backlog
          Unix socket on which the FastCGI frontend listens
-        rgw_host str advanced -reef @rgw &rgw_port &rgw_fcgi_socket_backlog
+        rgw_host str advanced -quincy @rgw &rgw_port &rgw_fcgi_socket_backlog
          Address on which the FastCGI frontend listens for TCP connections
-        rgw_port str basic -reef @rgw &rgw_host &rgw_fcgi_socket_backlog
+        rgw_port str basic -quincy @rgw &rgw_host &rgw_fcgi_socket_backlog
          TCP port of the FastCGI frontend; other frontends take theirs from rgw_frontends
         rgw_dns_name str advanced @rgw
          Domain of the S3 endpoint, so that RGW recognizes BUCKET.DOMAIN host names as buckets

@@ -28,13 +28,13 @@ extension OptionDeclarations {
          Keystone v3 project of rgw_keystone_admin_user
         rgw_keystone_admin_domain str advanced @rgw
          Keystone v3 domain of rgw_keystone_admin_user
-        rgw_keystone_service_token_enabled bool advanced +reef @rgw \
+        rgw_keystone_service_token_enabled bool advanced +quincy @rgw \
         &rgw_keystone_service_token_accepted_roles &rgw_keystone_expired_token_cache_expiration
          Accept an expired Keystone user token if a valid X-Service-Token accompanies it
-        rgw_keystone_service_token_accepted_roles str advanced +reef @rgw \
+        rgw_keystone_service_token_accepted_roles str advanced +quincy @rgw \
         &rgw_keystone_service_token_enabled =admin
          Comma-separated Keystone roles, one of which a service token must have
-        rgw_keystone_expired_token_cache_expiration int advanced +reef @rgw \
+        rgw_keystone_expired_token_cache_expiration int advanced +quincy @rgw \
         &rgw_keystone_service_token_enabled =3600
          Seconds for which RGW caches an expired user token that a service token vouched for
         rgw_keystone_barbican_user str advanced @rgw
@@ -80,13 +80,13 @@ extension OptionDeclarations {
         rgw_s3_auth_order str advanced @rgw =sts, external, local
          Sequence in which S3 credentials are tried with STS, external services (Keystone, LDAP) and local \
         users
-        rgw_s3_auth_disable_signature_url bool advanced +squid @rgw
+        rgw_s3_auth_disable_signature_url bool advanced +quincy -reef +squid @rgw
          Reject S3 requests that use presigned URLs
         rgw_barbican_url str advanced @rgw
          Base URL of the OpenStack Barbican service that holds SSE-KMS keys
         rgw_ldap_uri str advanced @rgw =ldaps://<ldap.your.domain>
          LDAP servers that authenticate S3 users, as space-separated URIs
-        +reef =
+        +quincy =
         rgw_ldap_binddn str advanced @rgw =uid=admin,cn=users,dc=example,dc=com
          Distinguished name of the service account with which RGW searches the LDAP directory
         rgw_ldap_searchdn str advanced @rgw =cn=users,cn=accounts,dc=example,dc=com

@@ -7,7 +7,7 @@ extension OptionDeclarations {
         +tentacle &rgw_cache_enabled &rgw_max_control_aio
         rgw_max_control_aio int advanced +tentacle @rgw &rgw_num_control_oids =8
          Control objects that a gateway sets up or releases in parallel at startup and shutdown
-        rgw_num_rados_handles uint advanced -reef @rgw =1
+        rgw_num_rados_handles uint advanced -quincy @rgw =1
          Former number of librados connections per gateway; current releases do not read it
         rgw_verify_ssl bool advanced @rgw &rgw_keystone_verify_ssl =true
          Check TLS certificates when the gateway makes HTTPS requests, such as to other zones
@@ -50,7 +50,7 @@ extension OptionDeclarations {
          recovery_priority that RGW sets on the omap-heavy metadata pools it creates
         rgw_zone str advanced @rgw &rgw_zonegroup &rgw_realm
          Name of the zone that this gateway serves; empty selects the default zone
-        rgw_zone_id str advanced +reef @rgw &rgw_zone &rgw_zonegroup &rgw_realm
+        rgw_zone_id str advanced +quincy @rgw &rgw_zone &rgw_zonegroup &rgw_realm
          Zone that this gateway serves, given by id instead of by name
         rgw_zone_root_pool str advanced @rgw &rgw_zonegroup_root_pool &rgw_realm_root_pool \
         &rgw_period_root_pool =.rgw.root
@@ -66,7 +66,7 @@ extension OptionDeclarations {
          RADOS object that recorded the default region before zonegroups replaced regions
         rgw_zonegroup str advanced @rgw &rgw_zone &rgw_realm
          Name of the zonegroup that this gateway belongs to; empty selects the default zonegroup
-        rgw_zonegroup_id str advanced +reef @rgw &rgw_zone &rgw_zonegroup &rgw_realm
+        rgw_zonegroup_id str advanced +quincy @rgw &rgw_zone &rgw_zonegroup &rgw_realm
          Zonegroup that this gateway belongs to, given by id instead of by name
         rgw_zonegroup_root_pool str advanced @rgw &rgw_zone_root_pool &rgw_realm_root_pool \
         &rgw_period_root_pool =.rgw.root
@@ -75,7 +75,7 @@ extension OptionDeclarations {
          RADOS object that records which zonegroup is the default
         rgw_realm str advanced @rgw
          Name of the multisite realm that this gateway belongs to; empty selects the default realm
-        rgw_realm_id str advanced +reef @rgw
+        rgw_realm_id str advanced +quincy @rgw
          Realm that this gateway belongs to, given by id instead of by name
         rgw_realm_root_pool str advanced @rgw &rgw_zonegroup_root_pool &rgw_zone_root_pool \
         &rgw_period_root_pool =.rgw.root
@@ -99,7 +99,7 @@ extension OptionDeclarations {
         rgw_enable_ops_log bool advanced @rgw &rgw_log_nonexistent_bucket &rgw_log_object_name \
         &rgw_ops_log_rados &rgw_ops_log_socket_path
          Record every request in the operations log, which goes to RADOS, a file or a socket
-        +reef &rgw_log_nonexistent_bucket &rgw_log_object_name &rgw_ops_log_rados &rgw_ops_log_socket_path \
+        +quincy &rgw_log_nonexistent_bucket &rgw_log_object_name &rgw_ops_log_rados &rgw_ops_log_socket_path \
         &rgw_ops_log_file_path
         rgw_enable_usage_log bool advanced @rgw &rgw_usage_max_shards
          Record request and byte counts per user and bucket, for 'radosgw-admin usage show'
@@ -110,12 +110,13 @@ extension OptionDeclarations {
          Unix socket on which the gateway streams its operations log
         rgw_ops_log_file_path str advanced @rgw &rgw_enable_ops_log &rgw_ops_log_data_backlog
          File to which the gateway appends its operations log
-        +reef &rgw_enable_ops_log ~/var/log/ceph/ops-log-$cluster-$name.log
+        +quincy &rgw_enable_ops_log
+        +reef ~/var/log/ceph/ops-log-$cluster-$name.log
         rgw_ops_log_data_backlog size advanced @rgw &rgw_enable_ops_log &rgw_ops_log_socket_path \
         &rgw_ops_log_file_path =5242880
          Operations log data buffered for a slow socket or file before entries are dropped
-        +reef &rgw_enable_ops_log &rgw_ops_log_socket_path
-        rgw_fcgi_socket_backlog int advanced -reef @rgw &rgw_host &rgw_socket_path =1024
+        +quincy &rgw_enable_ops_log &rgw_ops_log_socket_path
+        rgw_fcgi_socket_backlog int advanced -quincy @rgw &rgw_host &rgw_socket_path =1024
          Length of the listen queue of the FastCGI frontend's socket
         rgw_usage_log_flush_threshold int advanced @rgw &rgw_enable_usage_log &rgw_usage_log_tick_interval \
         =1024

@@ -4,7 +4,7 @@ extension OptionDeclarations {
     static let gatewayRequests = """
         rgw_s3_success_create_obj_status int advanced @rgw
          HTTP status, 201 or 204, to return for a successful S3 upload; 0 returns the usual 200
-        rgw_s3_client_max_sig_ver int advanced +reef @rgw =-1
+        rgw_s3_client_max_sig_ver int advanced +quincy @rgw =-1
          AWS signature version of RGW's outgoing S3 requests: 1 to 3 select v2, any other value v4
         rgw_resolve_cname bool advanced @rgw
          Look up the DNS CNAME of an unknown Host header, so that custom domains can point to buckets
@@ -82,7 +82,7 @@ extension OptionDeclarations {
         rgw_frontend_defaults str advanced @rgw =beast ssl_certificate=config://rgw/cert/$realm/$zone.crt \
         ssl_private_key=config://rgw/cert/$realm/$zone.key
          Settings that a frontend gets when rgw_frontends does not give them
-        rgw_beast_enable_async bool dev +reef @rgw =true
+        rgw_beast_enable_async bool dev +quincy @rgw =true
         rgw_asio_assert_yielding bool dev +tentacle @rgw
         rgw_user_quota_bucket_sync_interval int advanced @rgw =180
          Seconds between updates of users' usage totals from recently modified buckets

@@ -60,14 +60,14 @@ extension OptionDeclarations {
          Shards of the queue of buckets that wait for resharding
         rgw_reshard_bucket_lock_duration uint advanced @rgw @rgw #performance <30 =360
          Seconds that a resharding lock on a bucket lasts unless its holder renews it
-        rgw_debug_inject_latency_bi_unlink uint dev +squid @rgw
+        rgw_debug_inject_latency_bi_unlink uint dev +quincy -reef +squid @rgw
         rgw_reshard_progress_judge_interval uint dev +tentacle @rgw =120
         rgw_reshard_progress_judge_ratio float dev +tentacle @rgw &rgw_reshard_progress_judge_interval =0.5
         rgw_reshardlog_threshold uint dev +tentacle @rgw @osd &rgw_reshard_progress_judge_interval =30000
         rgw_debug_inject_set_olh_err uint dev @rgw @rgw
-        +reef @rgw
+        +quincy @rgw
         rgw_debug_inject_olh_cancel_modification_err bool dev @rgw @rgw
-        +reef @rgw
+        +quincy @rgw
         rgw_reshard_batch_size uint advanced @rgw @rgw #performance <8 =64
          Index entries written to a new shard in one operation during resharding
         rgw_reshard_max_aio uint advanced @rgw @rgw #performance <16 =128
@@ -147,36 +147,36 @@ extension OptionDeclarations {
          Name pattern reserved for SSE-S3 keys on a KMIP server; current releases do not read it
         rgw_crypt_suppress_logs bool advanced @rgw =true
          Mask customer-provided encryption keys in the gateway's debug log
-        rgw_crypt_sse_s3_backend str advanced +reef @rgw |vault =vault
+        rgw_crypt_sse_s3_backend str advanced +quincy @rgw |vault =vault
          Key management service in which RGW creates and keeps SSE-S3 keys
-        rgw_crypt_sse_s3_vault_secret_engine str advanced +reef @rgw &rgw_crypt_sse_s3_backend \
+        rgw_crypt_sse_s3_vault_secret_engine str advanced +quincy @rgw &rgw_crypt_sse_s3_backend \
         &rgw_crypt_sse_s3_vault_auth &rgw_crypt_sse_s3_vault_addr =transit
          Vault engine that holds SSE-S3 keys, optionally followed by its settings
-        rgw_crypt_sse_s3_key_template str advanced +reef @rgw &rgw_crypt_sse_s3_backend \
+        rgw_crypt_sse_s3_key_template str advanced +quincy @rgw &rgw_crypt_sse_s3_backend \
         &rgw_crypt_sse_s3_vault_auth &rgw_crypt_sse_s3_vault_addr =%bucket_id
          Name of the SSE-S3 key for a bucket, in which %bucket_id and %owner_id are expanded
-        rgw_crypt_sse_s3_vault_auth str advanced +reef @rgw &rgw_crypt_sse_s3_backend \
+        rgw_crypt_sse_s3_vault_auth str advanced +quincy @rgw &rgw_crypt_sse_s3_backend \
         &rgw_crypt_sse_s3_vault_addr &rgw_crypt_sse_s3_vault_token_file |token |agent =token
          How RGW authenticates to Vault for SSE-S3: with a token file or through a Vault agent
-        rgw_crypt_sse_s3_vault_token_file str advanced +reef @rgw &rgw_crypt_sse_s3_backend \
+        rgw_crypt_sse_s3_vault_token_file str advanced +quincy @rgw &rgw_crypt_sse_s3_backend \
         &rgw_crypt_sse_s3_vault_auth &rgw_crypt_sse_s3_vault_addr
          File with the Vault token for SSE-S3; only the gateway's user should be able to read it
-        rgw_crypt_sse_s3_vault_addr str advanced +reef @rgw &rgw_crypt_sse_s3_backend \
+        rgw_crypt_sse_s3_vault_addr str advanced +quincy @rgw &rgw_crypt_sse_s3_backend \
         &rgw_crypt_sse_s3_vault_auth &rgw_crypt_sse_s3_vault_prefix
          Base URL of the Vault server or agent for SSE-S3
-        rgw_crypt_sse_s3_vault_prefix str advanced +reef @rgw &rgw_crypt_sse_s3_backend \
+        rgw_crypt_sse_s3_vault_prefix str advanced +quincy @rgw &rgw_crypt_sse_s3_backend \
         &rgw_crypt_sse_s3_vault_addr &rgw_crypt_sse_s3_vault_auth
          URL path in Vault under which SSE-S3 keys are kept
-        rgw_crypt_sse_s3_vault_namespace str advanced +reef @rgw &rgw_crypt_sse_s3_backend \
+        rgw_crypt_sse_s3_vault_namespace str advanced +quincy @rgw &rgw_crypt_sse_s3_backend \
         &rgw_crypt_sse_s3_vault_auth &rgw_crypt_sse_s3_vault_addr
          Vault Enterprise namespace that contains the SSE-S3 keys
-        rgw_crypt_sse_s3_vault_verify_ssl bool advanced +reef @rgw =true
+        rgw_crypt_sse_s3_vault_verify_ssl bool advanced +quincy @rgw =true
          Check the TLS certificate of the Vault server for SSE-S3
-        rgw_crypt_sse_s3_vault_ssl_cacert str advanced +reef @rgw
+        rgw_crypt_sse_s3_vault_ssl_cacert str advanced +quincy @rgw
          CA certificate file against which the SSE-S3 Vault server is verified
-        rgw_crypt_sse_s3_vault_ssl_clientcert str advanced +reef @rgw
+        rgw_crypt_sse_s3_vault_ssl_clientcert str advanced +quincy @rgw
          Certificate file that RGW presents to the SSE-S3 Vault server
-        rgw_crypt_sse_s3_vault_ssl_clientkey str advanced +reef @rgw
+        rgw_crypt_sse_s3_vault_ssl_clientkey str advanced +quincy @rgw
          Private key file that belongs to rgw_crypt_sse_s3_vault_ssl_clientcert
         rgw_list_bucket_min_readahead int advanced @rgw =1000
          Fewest index entries that RGW fetches for an ordered bucket listing, even if the client asks for less

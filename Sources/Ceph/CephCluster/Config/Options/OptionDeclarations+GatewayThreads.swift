@@ -52,21 +52,21 @@ extension OptionDeclarations {
          Rate per second at which the dmclock scheduler caps metadata requests; 0 is unlimited
         rgw_default_data_log_backing str advanced -umbrella @rgw |fifo |omap =fifo
          Storage format of a newly created multisite data log; an existing log keeps its format
-        rgw_d3n_l1_local_datacache_enabled bool advanced +reef @rgw
+        rgw_d3n_l1_local_datacache_enabled bool advanced +quincy @rgw
          Cache object data that was read from RADOS on the gateway's local disk (D3N)
-        rgw_d3n_l1_datacache_persistent_path str advanced +reef @rgw =/tmp/rgw_datacache/
+        rgw_d3n_l1_datacache_persistent_path str advanced +quincy @rgw =/tmp/rgw_datacache/
          Directory for the files of the D3N read cache, best on a fast local SSD
-        rgw_d3n_l1_datacache_size size advanced +reef @rgw =1073741824
+        rgw_d3n_l1_datacache_size size advanced +quincy @rgw =1073741824
          Disk space that the D3N read cache may fill
-        rgw_d3n_l1_evict_cache_on_start bool advanced +reef @rgw =true
+        rgw_d3n_l1_evict_cache_on_start bool advanced +quincy @rgw =true
          Empty the D3N cache directory when the gateway starts
-        rgw_d3n_l1_fadvise int advanced +reef @rgw =4
+        rgw_d3n_l1_fadvise int advanced +quincy @rgw =4
          Numeric posix_fadvise(2) advice for D3N cache files; 4 (DONTNEED) keeps them out of the page cache
-        rgw_d3n_l1_eviction_policy str advanced +reef @rgw |lru |random =lru
+        rgw_d3n_l1_eviction_policy str advanced +quincy @rgw |lru |random =lru
          How a full D3N cache chooses the data to drop
-        rgw_d3n_libaio_aio_threads int advanced +reef @rgw &rgw_thread_pool_size =20
+        rgw_d3n_libaio_aio_threads int advanced +quincy @rgw &rgw_thread_pool_size =20
          Most threads that POSIX AIO uses for D3N cache files
-        rgw_d3n_libaio_aio_num int advanced +reef @rgw &rgw_thread_pool_size =64
+        rgw_d3n_libaio_aio_num int advanced +quincy @rgw &rgw_thread_pool_size =64
          Simultaneous D3N cache I/Os for which POSIX AIO is sized
         rgw_d4n_l1_datacache_persistent_path str advanced +tentacle @rgw =/tmp/rgw_d4n_datacache/
          Directory for this gateway's part of the D4N distributed cache
@@ -89,8 +89,9 @@ extension OptionDeclarations {
          Seconds between exchanges of D4N's eviction (LFUDA) age and weights with Redis
         d4n_writecache_enabled bool advanced +tentacle !startup @rgw
          Store uploads in the D4N cache first and write them to the backend later
-        rgw_backend_store str advanced +quincy @rgw |rados |dbstore |motr |daos =rados
+        rgw_backend_store str advanced +quincy @rgw |rados |dbstore =rados
          Storage driver that holds the gateway's buckets and objects; all but rados are experimental
+        +reef |rados |dbstore |motr |daos
         +umbrella |rados |dbstore |motr |daos |posix
         rgw_config_store str advanced +reef @rgw |rados |dbstore |json =rados
          Storage driver that holds the configuration of realms, zonegroups and zones
@@ -177,12 +178,12 @@ extension OptionDeclarations {
         rgw_bucket_counters_cache bool dev +squid @rgw &rgw_bucket_counters_cache_size
         rgw_bucket_counters_cache_size uint advanced +squid @rgw &rgw_bucket_counters_cache =10000
          Buckets for which the gateway keeps labeled perf counters when rgw_bucket_counters_cache is on
-        rgw_kafka_connection_idle uint advanced +reef @rgw =300
+        rgw_kafka_connection_idle uint advanced +quincy @rgw =300
          Seconds without traffic after which RGW closes a connection to a Kafka broker
         rgw_kafka_sleep_timeout uint advanced +squid @rgw =10
          Milliseconds that RGW's Kafka thread waits for acknowledgments in each poll; also scales its idle \
         sleep
-        rgw_kafka_message_timeout uint advanced +reef @rgw =5000
+        rgw_kafka_message_timeout uint advanced +quincy @rgw =5000
          Milliseconds, including retries, within which a notification must reach Kafka before it fails
         rgw_kafka_max_batch_size uint advanced +umbrella @rgw
          Largest batch of notifications for Kafka, in bytes

@@ -4,13 +4,13 @@ extension OptionDeclarations {
     static let manager = """
         mgr_data str advanced !no_mon_update @mgr =/var/lib/ceph/mgr/$cluster-$id
          The manager's data directory, which holds its keyring
-        mgr_pool bool dev +reef !startup @mgr =true
+        mgr_pool bool dev +quincy !startup @mgr =true
         mgr_tick_period secs advanced @mgr =2
          Time between a manager's beacons to the monitors, which also paces its periodic work
-        +reef @mgr @mon
+        +quincy @mgr @mon
         mgr_stats_period int basic @mgr =5
          Seconds between the performance reports that each daemon sends to the manager
-        +reef @mgr @common
+        +quincy @mgr @common
         mgr_stats_period_autotune bool basic +squid @mgr &mgr_stats_period =true
          Let the manager lengthen mgr_stats_period while it cannot keep up with the reports
         mgr_stats_period_autotune_queue_threshold int advanced +squid @mgr &mgr_stats_period =100
@@ -130,18 +130,18 @@ extension OptionDeclarations {
         cephsqlite_inject_stat_error_probability float dev +tentacle.5 -umbrella #client
         crimson_osd_obc_lru_size uint advanced =10
          Number of object contexts that a Crimson OSD keeps in each of its caches
-        +reef @osd
+        +quincy @osd
         +squid =512
         crimson_osd_scheduler_concurrency uint advanced
          Number of operations that a Crimson OSD's scheduler admits at once; 0 for no limit
-        +reef @osd
-        crimson_alien_op_num_threads uint advanced +reef -umbrella !startup @osd =6
+        +quincy @osd
+        crimson_alien_op_num_threads uint advanced +quincy -umbrella !startup @osd =6
          Number of ordinary threads on which a Crimson OSD runs BlueStore
         crimson_seastar_cpu_cores str advanced +squid -umbrella !startup @osd
          CPU cores, in cpuset notation, to which a Crimson OSD pins its reactors, one on each
         crimson_seastar_smp uint advanced +reef -squid !startup @osd =1
          Number of Seastar reactors, and thus cores, that a Crimson OSD uses
-        crimson_alien_thread_cpu_cores str advanced +reef -umbrella @osd
+        crimson_alien_thread_cpu_cores str advanced +quincy -umbrella @osd
          CPU cores, in cpuset notation, on which a Crimson OSD runs its BlueStore threads
         +squid !startup
         crimson_seastar_num_threads uint advanced +squid -umbrella !startup @osd <0 >32
@@ -164,16 +164,18 @@ extension OptionDeclarations {
          Size of the thread pool in which a crimson OSD runs BlueStore
         crimson_bluestore_cpu_set str advanced +umbrella !startup @osd
          CPUs for the BlueStore threads of a crimson OSD, as a cpuset(7) list
-        seastore_segment_size size advanced +reef @osd =67108864
+        seastore_segment_size size advanced +quincy @osd =67108864
          Size of the segments that SeaStore writes sequentially and reclaims as a unit
-        seastore_device_size size dev +reef @osd =53687091200
-        seastore_block_create bool dev +reef @osd &seastore_device_size =true
-        seastore_journal_batch_capacity uint dev +reef @osd =16
-        seastore_journal_batch_flush_size size dev +reef @osd =16777216
-        seastore_journal_iodepth_limit uint dev +reef @osd =5
-        seastore_journal_batch_preferred_fullness float dev +reef @osd =0.95
-        seastore_default_max_object_size uint dev +reef @osd =16777216
-        seastore_default_object_metadata_reservation uint dev +reef -umbrella @osd =16777216
+        seastore_device_size size dev +quincy @osd =107374182400
+        +reef =53687091200
+        seastore_block_create bool dev +quincy @osd &seastore_device_size =true
+        seastore_init_rewrite_segments_num_per_device uint dev +quincy -reef @osd =6
+        seastore_journal_batch_capacity uint dev +quincy @osd =16
+        seastore_journal_batch_flush_size size dev +quincy @osd =16777216
+        seastore_journal_iodepth_limit uint dev +quincy @osd =5
+        seastore_journal_batch_preferred_fullness float dev +quincy @osd =0.95
+        seastore_default_max_object_size uint dev +quincy @osd =16777216
+        seastore_default_object_metadata_reservation uint dev +quincy -umbrella @osd =16777216
         seastore_full_integrity_check bool dev +squid @osd
         seastore_max_data_allocation_size size advanced +squid @osd
          Largest extent that SeaStore allocates for object data; 0 for no limit
@@ -186,7 +188,7 @@ extension OptionDeclarations {
          Share of the 2Q cache that holds extents which were used only once
         seastore_cachepin_2q_out_ratio float advanced +umbrella @osd =0.5
          Size of the 2Q cache's list of evicted extents, relative to the cache
-        seastore_cache_lru_size size advanced +reef -umbrella @osd =67108864
+        seastore_cache_lru_size size advanced +quincy -umbrella @osd =67108864
          Memory for SeaStore's cache of clean extents in each reactor
         +tentacle =2147483648
         seastore_obj_data_write_amplification float advanced +reef -umbrella @osd =1.25
@@ -220,23 +222,23 @@ extension OptionDeclarations {
         bdev_type str advanced |aio |spdk |pmem |hm_smr
          Driver for BlueStore's block devices; empty detects it from the device
         +squid |aio |spdk |pmem
-        bdev_stalled_read_warn_lifetime uint advanced +reef =86400
+        bdev_stalled_read_warn_lifetime uint advanced +quincy =86400
          Seconds for which a stalled read counts toward BlueStore's stalled read health warnings
-        bdev_stalled_read_warn_threshold uint advanced +reef =1
+        bdev_stalled_read_warn_threshold uint advanced +quincy =1
          Number of stalled reads within bdev_stalled_read_warn_lifetime that raises a health warning
-        bluestore_cleaner_sleep_interval float advanced +reef =5
+        bluestore_cleaner_sleep_interval float advanced +quincy =5
          Seconds that BlueStore's cleaner for zoned devices sleeps when no zone needs cleaning
         bluestore_onode_segment_size size advanced +tentacle &bluestore_extent_map_shard_max_size \
         &bluestore_extent_map_shard_target_size &bluestore_debug_onode_segmentation_random
          Size of the object ranges that BlueStore blobs never span, which eases resharding; 0 turns it off
         bluestore_debug_onode_segmentation_random bool dev +tentacle !startup &bluestore_onode_segment_size
-        jaeger_tracing_enable bool advanced +reef @rgw @osd
+        jaeger_tracing_enable bool advanced +quincy @rgw @osd
          Emit OpenTelemetry spans for requests to a Jaeger agent
         jaeger_agent_port int advanced +reef @rgw @osd =6799
          UDP port of the Jaeger agent on the local host
         mgr_ttl_cache_expire_seconds uint dev -umbrella !startup @mgr
-        +reef !
-        objectstore_debug_throw_on_failed_txc bool dev +reef
+        +quincy !
+        objectstore_debug_throw_on_failed_txc bool dev +quincy
         ceph_assert_supresssions str dev +tentacle
         ec_extent_cache_size uint advanced +tentacle @osd =10485760
          Bytes of recently used erasure-coded stripes that each OSD shard caches for partial writes

@@ -23,13 +23,13 @@ extension OptionDeclarations {
          msgr2 modes (secure, crc) that daemons other than monitors accept from clients, preferred first
         ms_client_mode str basic !startup &ms_cluster_mode &ms_service_mode =crc secure
          msgr2 modes (secure, crc) that a client offers to daemons other than monitors, preferred first
-        ms_osd_compress_mode str advanced +reef !runtime @osd &ms_compress_secure |none |force =none
+        ms_osd_compress_mode str advanced +quincy !runtime @osd &ms_compress_secure |none |force =none
          Whether msgr2 traffic between OSDs is compressed (force) or not (none)
-        ms_osd_compress_min_size uint advanced +reef !runtime @osd &ms_osd_compress_mode =1024
+        ms_osd_compress_min_size uint advanced +quincy !runtime @osd &ms_osd_compress_mode =1024
          Messages between OSDs smaller than this many bytes are sent uncompressed
         ms_osd_compression_algorithm str advanced +quincy !runtime @osd &ms_osd_compress_mode =snappy
          Algorithms offered for compressing traffic between OSDs, preferred first
-        ms_compress_secure bool advanced +reef !runtime &ms_osd_compress_mode
+        ms_compress_secure bool advanced +quincy !runtime &ms_osd_compress_mode
          Permit compression on encrypted connections, although message sizes can then reveal content
         ms_learn_addr_from_peer bool advanced =true
          Take this process's own IP address from what its first peer sees, which helps with NAT
@@ -67,7 +67,7 @@ extension OptionDeclarations {
          Start of the TCP port range in which OSDs, MDSs and managers look for free ports
         ms_bind_port_max int advanced =7300
          End of the TCP port range in which OSDs, MDSs and managers look for free ports
-        +reef =7568
+        +quincy =7568
         ms_bind_retry_count int advanced =3
          Number of times a daemon tries to bind its listening socket before it gives up
         ms_bind_retry_delay int advanced =5
@@ -146,7 +146,7 @@ extension OptionDeclarations {
          Mount point of the hugetlbfs from which DPDK takes its memory
         ms_dpdk_pmd str advanced
          DPDK poll mode driver; if set while ms_dpdk_hugepages is empty, DPDK runs without huge pages
-        ms_dpdk_devs_allowlist str advanced +reef
+        ms_dpdk_devs_allowlist str advanced +quincy
          Arguments that restrict DPDK to certain PCI network devices
         ms_dpdk_host_ipv4_addr str advanced
          IPv4 address of this host in the DPDK network stack
@@ -156,7 +156,7 @@ extension OptionDeclarations {
          Netmask that goes with ms_dpdk_host_ipv4_addr
         ms_dpdk_lro bool advanced =true
          Use large receive offload on the DPDK port if the NIC supports it
-        ms_dpdk_enable_tso bool advanced +reef =true
+        ms_dpdk_enable_tso bool advanced +quincy =true
          Use TCP segmentation offload on the DPDK port if the NIC supports it
         ms_dpdk_hw_flow_control bool advanced =true
          Turn on Ethernet flow control (pause frames) on the DPDK port

@@ -129,9 +129,9 @@ extension OptionDeclarations {
          Number of finished MDS requests kept for 'dump_historic_ops'
         mds_op_history_duration uint advanced @mds =600
          Seconds that a finished MDS request stays in 'dump_historic_ops'
-        mds_op_history_slow_op_size uint advanced +reef @mds =20
+        mds_op_history_slow_op_size uint advanced +quincy @mds =20
          Number of finished MDS requests kept in the history of slow requests
-        mds_op_history_slow_op_threshold uint advanced +reef @mds =10
+        mds_op_history_slow_op_threshold uint advanced +quincy @mds =10
          Duration, in seconds, from which a finished MDS request enters the history of slow requests
         mds_op_complaint_time float advanced @mds =30
          Seconds after which an unfinished MDS request counts toward MDS_SLOW_REQUEST
@@ -197,7 +197,7 @@ extension OptionDeclarations {
          Time between the pings that rank 0 sends to the other ranks to collect metrics
         mds_sleep_rank_change float dev !runtime @mds
         mds_connect_bootstrapping bool dev !runtime @mds
-        mds_symlink_recovery bool advanced +reef !runtime @mds =true
+        mds_symlink_recovery bool advanced +quincy !runtime @mds =true
          Store each symlink's target in the data pool too, so that cephfs-data-scan can restore it
         mds_extraordinary_events_dump_interval secs advanced +reef !runtime @mds <0 >60
          Time between checks for events, such as missed beacons, that dump the in-memory log; 0 for never
@@ -207,7 +207,7 @@ extension OptionDeclarations {
          Number of entries in one directory at which creating more fails with ENOSPC; 0 for no limit
         defer_client_eviction_on_laggy_osds bool advanced !runtime @mds =true
          Do not evict unresponsive CephFS clients while an OSD is laggy, since it may be the cause
-        +reef =false
+        +quincy =false
         mds_scrub_stats_review_period uint advanced +tentacle @mds <1 >60 =1
          Number of days for which an MDS keeps the statistics of past scrubs
         mds_session_metadata_threshold size advanced !runtime @mds =16777216

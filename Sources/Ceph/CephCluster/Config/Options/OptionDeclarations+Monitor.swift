@@ -90,7 +90,7 @@ extension OptionDeclarations {
          Least number of seconds between updates of the pools' availability scores
         mon_delta_reset_interval float advanced @mon @mon =10
          Limits the time span of one sample of the I/O and recovery rates to twice this many seconds
-        +reef @mgr
+        +quincy @mgr
         mon_osd_laggy_halflife int advanced @mon =3600
          Seconds after which an OSD's history of being wrongly marked down counts half as much
         mon_osd_laggy_weight float advanced @mon <0 >1 =0.3
@@ -120,7 +120,7 @@ extension OptionDeclarations {
          Down OSDs are no longer marked out once less than this fraction of all OSDs is in
         mon_osd_warn_op_age float advanced @mgr =32
          Seconds after which a blocked request raises REQUEST_SLOW; applies only to pre-Mimic OSDs
-        +reef @mgr @mon
+        +quincy @mgr @mon
         mon_osd_warn_num_repaired uint advanced @mon =10
          Number of repaired reads on one OSD above which OSD_TOO_MANY_REPAIRS is raised
         mon_osd_err_op_age_ratio float advanced @mgr =128
@@ -139,7 +139,7 @@ extension OptionDeclarations {
          Seconds that a candidate waits for all monitors to vote before it settles for a majority
         mon_election_default_strategy uint advanced <1 >3 =1
          Election strategy of a new cluster: 1 classic, 2 disallow, 3 connectivity
-        +reef @mon
+        +quincy @mon
         mon_lease float advanced @mon =5
          Seconds for which a lease from the leader lets a peon serve reads; other timeouts scale with it
         mon_lease_renew_interval_factor float advanced @mon &mon_lease <0 >0.9999999 =0.6
@@ -186,11 +186,11 @@ extension OptionDeclarations {
          Average number of PGs per in OSD below which TOO_FEW_PGS is raised; 0 turns the check off
         mon_max_pg_per_osd uint advanced @mgr <1 =250
          PGs per OSD above which pool creation and growth are refused and TOO_MANY_PGS is raised
-        +reef !runtime @mgr @mon
+        +quincy !runtime @mgr @mon
         +umbrella =500
         mon_target_pg_per_osd uint advanced <1 =100
          Number of PG replicas per OSD that the autoscaler aims for
-        +reef @mgr
+        +quincy @mgr
         +umbrella =200
         mon_pg_warn_max_object_skew float advanced @mgr =10
          Raise MANY_OBJECTS_PER_PG for a pool with this many times the average objects per PG
@@ -231,19 +231,19 @@ extension OptionDeclarations {
          Raise MON_MSGR2_NOT_ENABLED while a monitor has no v2 address in the monmap
         mon_warn_on_legacy_crush_tunables bool advanced @mgr &mon_crush_min_required_version =true
          Raise OLD_CRUSH_TUNABLES if the tunables predate mon_crush_min_required_version
-        +reef @mon
+        +quincy @mon
         mon_crush_min_required_version str advanced @mgr &mon_warn_on_legacy_crush_tunables =hammer
          Oldest CRUSH tunables profile that does not raise OLD_CRUSH_TUNABLES
-        +reef @mon
+        +quincy @mon
         mon_warn_on_crush_straw_calc_version_zero bool advanced @mgr =true
          Raise OLD_CRUSH_STRAW_CALC_VERSION while the CRUSH map uses the flawed straw calculation
-        +reef @mon
+        +quincy @mon
         mon_warn_on_osd_down_out_interval_zero bool advanced @mgr &mon_osd_down_out_interval =true
          Raise OSD_NO_DOWN_OUT_INTERVAL while a monitor is set never to mark down OSDs out
-        +reef @mon
+        +quincy @mon
         mon_warn_on_cache_pools_without_hit_sets bool advanced @mgr =true
          Raise CACHE_POOL_NO_HIT_SET for cache pools that do not track object accesses
-        +reef @mon
+        +quincy @mon
         mon_warn_on_pool_no_app bool dev @mgr =true
         mon_warn_on_pool_no_app_grace secs dev +tentacle @mgr &mon_warn_on_pool_no_app =300
         mon_warn_on_pool_pg_num_not_power_of_two bool dev @mon =true
@@ -260,10 +260,10 @@ extension OptionDeclarations {
         mon_warn_on_slow_ping_time float advanced @mgr &mon_warn_on_slow_ping_ratio
          Milliseconds of average OSD heartbeat latency that raise a warning; 0 uses \
         mon_warn_on_slow_ping_ratio
-        +reef @mgr @osd
+        +quincy @mgr @osd
         mon_warn_on_slow_ping_ratio float advanced @mgr &osd_heartbeat_grace &mon_warn_on_slow_ping_time =0.05
          Average OSD heartbeat latency that raises a warning, as a fraction of osd_heartbeat_grace
-        +reef @mgr @osd
+        +quincy @mgr @osd
         mon_max_snap_prune_per_epoch uint advanced @mon =100
          Most purged snapshots that one osdmap epoch drops from the queue of removed snapshots
         mon_min_osdmap_epochs int advanced @mon =500
@@ -288,7 +288,7 @@ extension OptionDeclarations {
          Fraction of mon_client_bytes available to commands being relayed to the manager
         mon_log_max_summary uint advanced @mon =50
          Number of recent entries per channel in the cluster log's summary, used to detect duplicates
-        mon_log_full_interval uint advanced +reef @mon =50
+        mon_log_full_interval uint advanced +quincy @mon =50
          The cluster log's summary is written to the store once in this many versions
         mon_max_log_entries_per_event int advanced @mon =4096
          Number of pending cluster log entries that triggers a proposal without the usual delay
@@ -308,8 +308,8 @@ extension OptionDeclarations {
          Seconds between checks for a changed health summary to write to the cluster log
         mon_health_detail_to_clog bool dev =true
          Include the output of 'ceph health detail' when a changed health summary is logged
-        +reef @mon
-        mon_warn_on_filestore_osds bool dev +reef @mon =true
+        +quincy @mon
+        mon_warn_on_filestore_osds bool dev +quincy @mon =true
          Raise OSD_FILESTORE while any OSD still uses FileStore
         mon_health_max_detail uint advanced @mon =50
          Most items, such as PGs, that one check lists in 'ceph health detail'
@@ -358,6 +358,6 @@ extension OptionDeclarations {
         mds_beacon_mon_down_grace secs advanced =60
          While a monitor is down or the quorum is younger than this, a silent MDS gets this long \
         before replacement
-        +reef @mon
+        +quincy @mon
         """
 }

@@ -22,7 +22,7 @@ extension OptionDeclarations {
          For tests: with mon_debug_no_require_reef, a new cluster requires only Pacific OSDs
         mon_debug_no_require_reef bool dev +reef -tentacle !cluster_create @mon
          For tests: a new cluster does not require Reef OSDs
-        mon_debug_no_require_octopus bool dev -reef !cluster_create @mon
+        mon_debug_no_require_octopus bool dev -quincy !cluster_create @mon
         mon_debug_no_require_pacific bool dev -reef !cluster_create @mon
          For tests: a new cluster does not require Pacific OSDs
         mon_debug_no_require_bluestore_for_ec_overwrites bool dev @mon
@@ -152,7 +152,7 @@ extension OptionDeclarations {
         mon_client_directed_command_retry int dev =2
         mon_max_pool_pg_num uint advanced =65536
          Highest pg_num that a single pool may be given
-        +reef @mon
+        +quincy @mon
         mon_pool_quota_warn_threshold int advanced @mgr
          Percentage of a pool's quota at which POOL_NEAR_FULL is raised; 0 turns the check off
         mon_pool_quota_crit_threshold int advanced @mgr

@@ -10,103 +10,104 @@ extension OptionDeclarations {
          Number of other candidates that the aggressive upmap search tries after a change fails to help
         osd_numa_prefer_iface bool advanced !startup &osd_numa_auto_affinity =true
          Prefer a network address whose interface is on the NUMA node of the OSD's storage
-        +reef @osd
+        +quincy @osd
         osd_numa_auto_affinity bool advanced !startup =true
          Pin an OSD to a NUMA node if its storage and network interfaces are all on that node
-        +reef @osd
+        +quincy @osd
         osd_numa_node int advanced !startup &osd_numa_auto_affinity =-1
          NUMA node to whose CPUs the OSD is pinned; -1 leaves it to osd_numa_auto_affinity
-        +reef @osd
+        +quincy @osd
         set_keepcaps bool advanced +reef !startup @osd
          Retain Linux capabilities when dropping root, for block device plugins that need them
         osd_smart_report_timeout uint advanced =5
          Seconds that an OSD lets smartctl run when it collects device health data
-        +reef @osd
+        +quincy @osd
         osd_check_max_object_name_len_on_startup bool dev =true
-        +reef @osd
+        +quincy @osd
         osd_max_backfills uint advanced !runtime =1
          Number of PGs that an OSD backfills or recovers at once as primary, and again as target
-        +reef @osd &osd_mclock_override_recovery_settings
+        +quincy @osd
+        +reef &osd_mclock_override_recovery_settings
         osd_min_recovery_priority int advanced
          Recovery and backfill reservations with a priority below this are not granted
-        +reef @osd
+        +quincy @osd
         osd_backfill_retry_interval float advanced =30
          Seconds before a PG asks again for a backfill that a too full OSD refused
-        +reef @osd
+        +quincy @osd
         osd_recovery_retry_interval float advanced =30
          Seconds before a PG tries again a recovery that a full OSD blocked
-        +reef @osd
+        +quincy @osd
         osd_agent_max_ops int advanced =4
          Concurrent flushes per OSD while a cache pool is above its high dirty ratio
-        +reef @osd
+        +quincy @osd
         osd_agent_max_low_ops int advanced =2
          Concurrent flushes per OSD while no cache pool is above its high dirty ratio
-        +reef @osd
+        +quincy @osd
         osd_agent_min_evict_effort float advanced <0 >0.99 =0.1
          Lowest effort (0 to 1) with which the cache tier agent evicts once eviction has begun
-        +reef @osd
+        +quincy @osd
         osd_agent_quantize_effort float advanced =0.1
          Step to which the cache tier agent rounds its eviction effort, so that it changes less often
-        +reef @osd
+        +quincy @osd
         osd_agent_delay_time float advanced =5
          Seconds for which the cache tier agent leaves a PG alone after finding no work in it
-        +reef @osd
+        +quincy @osd
         osd_find_best_info_ignore_history_les bool dev
-        +reef @osd
+        +quincy @osd
         osd_agent_hist_halflife int advanced =1000
          Number of agent passes after which the histogram of object temperatures is halved
-        +reef @osd
+        +quincy @osd
         osd_agent_slop float advanced =0.02
          Hysteresis around a cache pool's flush and evict targets, as a fraction of each target
-        +reef @osd
+        +quincy @osd
         osd_uuid uuid advanced !create
          UUID that --mkfs gives a new OSD
-        +reef @osd
+        +quincy @osd
         osd_data str advanced !no_mon_update =/var/lib/ceph/osd/$cluster-$id
          The OSD's data directory, which holds its keyring and its data or links to its devices
-        +reef @osd
+        +quincy @osd
         osd_journal str advanced !no_mon_update =/var/lib/ceph/osd/$cluster-$id/journal
          File or block device that holds a FileStore OSD's journal
-        +reef @osd
+        +quincy @osd
         osd_journal_size size advanced !create =5120
          Size of a new FileStore journal in megabytes; 0 uses the whole block device
-        +reef @osd
+        +quincy @osd
         osd_journal_flush_on_shutdown bool advanced =true
          Apply everything in the FileStore journal to the store when the OSD stops
-        +reef @osd
+        +quincy @osd
         osd_compact_on_start bool advanced
          Compact the OSD's key-value database each time the OSD starts
-        +reef @osd
+        +quincy @osd
         osd_os_flags uint dev
-        +reef @osd
+        +quincy @osd
         osd_max_write_size size advanced <4 =90
          Largest write that an OSD accepts in one request, in megabytes
-        +reef @osd
+        +quincy @osd
         osd_max_pgls uint advanced =1024
          Most objects that one request to list a PG returns
-        +reef @osd
+        +quincy @osd
         osd_client_message_size_cap size advanced =524288000
          Total size of client requests that an OSD holds before it stops reading more
-        +reef @osd
+        +quincy @osd
         osd_client_message_cap uint advanced =256
          Number of client requests that an OSD holds before it stops reading more; 0 for no limit
-        +reef @osd
+        +quincy @osd
         osd_crush_update_weight_set bool advanced =true
          Give an OSD its CRUSH weight in weight sets too; if false, a new OSD starts at 0 there
-        +reef @mon
+        +quincy @mon
         osd_crush_chooseleaf_type int dev !cluster_create =1
          CRUSH type ID across which a new cluster's default rule spreads replicas: 0 OSD, 1 host
         osd_pool_use_gmt_hitset bool dev =true
          Name the hit set objects of new pools by UTC instead of local time
         osd_crush_update_on_start bool advanced =true
          Let a starting OSD move itself to its configured CRUSH location
-        +reef @osd
+        +quincy @osd
         osd_class_update_on_start bool advanced =true
          Let a starting OSD set its device class (hdd, ssd) if it has none yet
-        +reef @osd
+        +quincy @osd
         osd_crush_initial_weight float advanced =-1
          CRUSH weight with which a new OSD adds itself; negative uses its capacity in TiB
-        +reef @osd
+        +quincy @osd
         osd_pool_default_ec_fast_read bool advanced @mon
          Set fast_read on new erasure-coded pools: read all shards and decode from the first to arrive
         osd_pool_default_crush_rule int advanced @mon =-1
@@ -122,7 +123,7 @@ extension OptionDeclarations {
          Copies that a PG of a new replicated pool needs to serve I/O; 0 means half of size, rounded up
         osd_pool_default_pg_num uint advanced !runtime @mon =32
          pg_num of a pool that is created without one
-        +reef &osd_pool_default_pg_autoscale_mode
+        +quincy &osd_pool_default_pg_autoscale_mode
         osd_pool_default_pgp_num uint advanced !runtime @mon &osd_pool_default_pg_num
          pgp_num of a pool that is created without one; 0 makes it equal to pg_num
         +reef &osd_pool_default_pg_num &osd_pool_default_pg_autoscale_mode
@@ -205,28 +206,28 @@ extension OptionDeclarations {
          Save memory by sharing unchanged parts between the osdmaps that an OSD caches
         osd_map_cache_size int advanced =50
          Number of osdmap epochs that an OSD keeps in memory
-        +reef @osd
+        +quincy @osd
         osd_map_message_max int advanced =40
          Most osdmap epochs sent in one message
-        +reef @osd @mon
+        +quincy @osd @mon
         osd_map_message_max_bytes size advanced =10485760
          Size at which no further osdmap epochs are added to a message
-        +reef @osd @mon
+        +quincy @osd @mon
         osd_map_share_max_epochs int advanced =40
          Most osdmap epochs that an OSD sends at once to a peer or client with an old map
-        +reef @osd
+        +quincy @osd
         osd_pg_epoch_max_lag_factor float advanced &osd_map_cache_size =2
          An OSD stops taking in maps while a PG lags by more than this multiple of osd_map_cache_size epochs
-        +reef @osd
+        +quincy @osd
         osd_inject_bad_map_crc_probability float dev
-        +reef @osd
+        +quincy @osd
         osd_inject_failure_on_pg_removal bool dev
-        +reef @osd
+        +quincy @osd
         osd_max_markdown_period int advanced =600
          Window, in seconds, within which osd_max_markdown_count applies
-        +reef @osd
+        +quincy @osd
         osd_max_markdown_count int advanced =5
          A running OSD exits when marked down more often than this within osd_max_markdown_period
-        +reef @osd
+        +quincy @osd
         """
 }

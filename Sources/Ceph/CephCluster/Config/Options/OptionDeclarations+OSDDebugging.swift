@@ -41,23 +41,23 @@ extension OptionDeclarations {
         +umbrella uint advanced =30
         osd_delete_sleep float advanced !runtime
          Seconds of pause between the batches that delete a PG; 0 uses the value for the device type
-        +reef @osd
+        +quincy @osd
         osd_delete_sleep_hdd float advanced !runtime =5
          Seconds of pause between the batches that delete a PG from an HDD OSD
-        +reef @osd
+        +quincy @osd
         osd_delete_sleep_ssd float advanced !runtime =1
          Seconds of pause between the batches that delete a PG from an SSD OSD
-        +reef @osd
+        +quincy @osd
         osd_delete_sleep_hybrid float advanced !runtime =1
          Seconds of pause between the batches that delete a PG from an HDD OSD with its WAL on an SSD
-        +reef @osd
+        +quincy @osd
         osd_rocksdb_iterator_bounds_enabled bool dev =true
-        +reef @osd
+        +quincy @osd
         osd_failsafe_full_ratio float advanced =0.97
          Usage at which an OSD drops writes by itself, whatever the osdmap's full ratio says
         osd_fast_shutdown bool advanced =true
          Exit quickly on SIGTERM or SIGINT instead of tearing down every PG and subsystem in order
-        osd_fast_shutdown_timeout int advanced +reef <0 =15
+        osd_fast_shutdown_timeout int advanced +quincy <0 =15
          Seconds that a fast shutdown may take before the OSD aborts; 0 for no limit
         osd_fast_shutdown_notify_mon bool advanced &osd_fast_shutdown &osd_mon_shutdown_timeout =true
          Ask the monitors to mark the OSD down before a fast shutdown, so that clients move on sooner
@@ -138,7 +138,7 @@ extension OptionDeclarations {
         rocksdb_cf_compact_on_deletion bool dev &rocksdb_cf_compact_on_deletion_sliding_window \
         &rocksdb_cf_compact_on_deletion_trigger
          Schedule a RocksDB table file for compaction when it is dense with tombstones
-        +reef =true
+        +quincy =true
         rocksdb_cf_compact_on_deletion_sliding_window int dev &rocksdb_cf_compact_on_deletion =32768
          Number of consecutive entries in which rocksdb_cf_compact_on_deletion counts tombstones
         rocksdb_cf_compact_on_deletion_trigger int dev &rocksdb_cf_compact_on_deletion =16384
@@ -146,7 +146,7 @@ extension OptionDeclarations {
         mon_rocksdb_options str advanced \
         =write_buffer_size=33554432,compression=kNoCompression,level_compaction_dynamic_level_bytes=true
          RocksDB settings for the monitor's store, as comma-separated NAME=VALUE pairs
-        +reef @mon
+        +quincy @mon
         osd_client_op_priority uint advanced =63
          Weight of client requests in the wpq scheduler, from 1 to 63
         osd_recovery_op_priority uint advanced =3
@@ -164,7 +164,7 @@ extension OptionDeclarations {
          Weight of scheduled scrubs in the wpq scheduler, unless the pool sets scrub_priority
         osd_scrub_cost size advanced =52428800
          Amount of I/O that the wpq scheduler charges for one step of a scrub
-        osd_scrub_event_cost size advanced +reef =4096
+        osd_scrub_event_cost size advanced +quincy =4096
          Amount of I/O that mClock charges for a scrub event that reads no objects
         osd_requested_scrub_priority uint advanced =120
          Weight in the wpq scheduler of scrubs that an operator requested; Ceph 20.2 does not read it
@@ -197,7 +197,7 @@ extension OptionDeclarations {
          Most data that one operation of a write may return, since the PG log has to keep it
         osd_objectstore str advanced !create |bluestore |filestore |memstore |kstore =bluestore
          Storage backend with which a new OSD is created
-        +reef |bluestore |filestore |memstore |kstore |seastore |cyanstore
+        +quincy |bluestore |filestore |memstore |kstore |seastore |cyanstore
         +umbrella |bluestore |filestore |memstore |seastore |cyanstore
         osd_objectstore_ideal_list_max uint advanced +tentacle &osd_memory_target =64
          Number of objects that an OSD lists from its backend in one batch

@@ -6,7 +6,7 @@ extension OptionDeclarations {
          Seconds beyond the grace after which a failure report is forgotten; older ping times show as stale
         osd_heartbeat_min_peers int advanced =10
          Number of peers that an OSD exchanges heartbeats with even if it shares PGs with fewer
-        +reef @osd
+        +quincy @osd
         osd_heartbeat_use_min_delay_socket bool advanced
          Mark OSD heartbeat packets for low-delay handling by the network
         osd_heartbeat_min_size size advanced =2000
@@ -41,90 +41,92 @@ extension OptionDeclarations {
          Meant to give up on unfound objects automatically; Ceph only logs that this is not implemented
         osd_recovery_delay_start float advanced
          Seconds that an OSD postpones recovery after it starts, or after this option is changed
-        +reef @osd
+        +quincy @osd
         osd_recovery_max_active uint advanced !runtime &osd_recovery_max_active_hdd \
         &osd_recovery_max_active_ssd
          Number of recovery operations that an OSD runs at once; 0 uses the _hdd or _ssd value
-        +reef @osd &osd_recovery_max_active_hdd &osd_recovery_max_active_ssd \
+        +quincy @osd
+        +reef &osd_recovery_max_active_hdd &osd_recovery_max_active_ssd \
         &osd_mclock_override_recovery_settings
         osd_recovery_max_active_hdd uint advanced !runtime &osd_recovery_max_active \
         &osd_recovery_max_active_ssd =3
          Number of recovery operations that an HDD OSD runs at once
-        +reef @osd &osd_recovery_max_active &osd_recovery_max_active_ssd \
-        &osd_mclock_override_recovery_settings
+        +quincy @osd
+        +reef &osd_recovery_max_active &osd_recovery_max_active_ssd &osd_mclock_override_recovery_settings
         osd_recovery_max_active_ssd uint advanced !runtime &osd_recovery_max_active \
         &osd_recovery_max_active_hdd =10
          Number of recovery operations that an SSD OSD runs at once
-        +reef @osd &osd_recovery_max_active &osd_recovery_max_active_hdd \
-        &osd_mclock_override_recovery_settings
+        +quincy @osd
+        +reef &osd_recovery_max_active &osd_recovery_max_active_hdd &osd_mclock_override_recovery_settings
         osd_recovery_max_single_start uint advanced =1
          Most recovery operations that a PG starts each time it is scheduled
-        +reef @osd
+        +quincy @osd
         osd_recovery_max_chunk size advanced =8388608
          Most object data that recovery transfers in one step; larger objects take several
-        +reef @osd
+        +quincy @osd
         osd_recovery_max_omap_entries_per_chunk uint advanced =8096
          Most omap entries that recovery transfers in one step
-        +reef @osd
+        +quincy @osd
         osd_copyfrom_max_chunk size advanced =8388608
          Most data fetched in one step when an OSD copies an object, as for copy-from or a promotion
-        +reef @osd
+        +quincy @osd
         osd_push_per_object_cost size advanced =1000
          Cost added for each object, on top of its size, when recovery pushes are batched and queued
-        +reef @osd
+        +quincy @osd
         osd_max_push_cost size advanced =8388608
          Total cost at which a batch of recovery pushes is closed and sent
-        +reef @osd
+        +quincy @osd
         osd_max_push_objects uint advanced =10
          Most objects in one batch of recovery pushes
-        +reef @osd
+        +quincy @osd
         osd_max_scrubs int advanced =1
          Number of scrubs that one OSD takes part in at the same time
-        +reef @osd =3
+        +quincy @osd =3
         osd_scrub_during_recovery bool advanced
          Let an OSD start scheduled scrubs while it is recovering PGs
-        +reef @osd
+        +quincy @osd
         osd_debug_trim_objects bool advanced +squid @osd
          Debugging switch for the trimming of snapshot clones; Ceph 20.2's OSD does not read it
         osd_repair_during_recovery bool advanced -tentacle
          Let an OSD start requested repairs while it is recovering PGs
-        +reef @osd
+        +quincy @osd
         osd_scrub_begin_hour int advanced &osd_scrub_end_hour <0 >23
          Local hour at which the daily window for scheduled scrubs opens; equal to the end hour means all day
-        +reef @osd
+        +quincy @osd
         osd_scrub_end_hour int advanced &osd_scrub_begin_hour <0 >23
          Local hour at which the daily window for scheduled scrubs closes; that hour is excluded
-        +reef @osd
+        +quincy @osd
         osd_scrub_begin_week_day int advanced &osd_scrub_end_week_day <0 >6
          First weekday (0 is Sunday) for scheduled scrubs; equal to the end day means all week
-        +reef @osd
+        +quincy @osd
         osd_scrub_end_week_day int advanced &osd_scrub_begin_week_day <0 >6
          Weekday (0 is Sunday) on which the window for scheduled scrubs closes; that day is excluded
-        +reef @osd
+        +quincy @osd
         osd_scrub_load_threshold float advanced =0.5
          Load average per CPU above which an OSD postpones scheduled scrubs
-        +reef @osd
+        +quincy @osd
         +tentacle =10
         osd_scrub_queued_snaptrims_limit uint advanced +umbrella @osd =500
          Postpone regular scrubs while an OSD has more snapshots than this to trim
         osd_scrub_min_interval float advanced &osd_scrub_max_interval =86400
          Seconds after its last scrub at which a PG becomes due for another
-        +reef @osd
+        +quincy @osd
         osd_scrub_max_interval float advanced &osd_scrub_min_interval =604800
          Seconds after its last scrub at which a PG is overdue; the base for PG_NOT_SCRUBBED
-        +reef @osd
+        +quincy @osd
         osd_scrub_interval_randomize_ratio float advanced &osd_scrub_min_interval =0.5
          Largest random delay added to a scrub, as a fraction of osd_scrub_min_interval
-        +reef @osd
+        +quincy @osd
         osd_scrub_backoff_ratio float dev =0.66
-        +reef @osd
+        +quincy @osd
         osd_scrub_chunk_min int advanced &osd_scrub_chunk_max =5
          Lower bound on the objects that a scrub checks in one step; since Reef, for deep scrubs only
-        +reef @osd
+        +quincy @osd
         osd_scrub_chunk_max int advanced &osd_scrub_chunk_min =25
          Upper bound on the objects that a scrub locks and checks in one step; since Reef, for deep \
         scrubs only
-        +reef @osd =15
+        +quincy @osd
+        +reef =15
         osd_shallow_scrub_chunk_min int advanced +reef @osd &osd_shallow_scrub_chunk_max \
         &osd_scrub_chunk_min =50
          Lower bound on the objects that a shallow scrub checks in one step
@@ -133,42 +135,42 @@ extension OptionDeclarations {
          Upper bound on the objects that a shallow scrub locks and checks in one step
         osd_scrub_sleep float advanced !runtime
          Seconds of pause between the steps of a scrub; not for mClock
-        +reef @osd
+        +quincy @osd
         osd_scrub_extended_sleep float advanced &osd_scrub_begin_hour &osd_scrub_end_hour \
         &osd_scrub_begin_week_day &osd_scrub_end_week_day
          Seconds of pause between the steps of a scrub that has run past the permitted hours
-        +reef @osd
+        +quincy @osd
         osd_scrub_auto_repair bool advanced
          Repair the inconsistencies that a scrub finds without waiting for 'ceph pg repair'
-        +reef @osd
+        +quincy @osd
         osd_scrub_auto_repair_num_errors uint advanced &osd_scrub_auto_repair =5
          A scrub that finds more damaged objects than this leaves the repair to the operator
-        +reef @osd
+        +quincy @osd
         osd_scrub_max_preemptions uint advanced <0 >30 =5
          Number of times client writes may interrupt one step of a scrub before they have to wait
-        +reef @osd
+        +quincy @osd
         osd_deep_scrub_interval float advanced =604800
          Seconds between deep scrubs of a PG, which read all data and compare checksums
-        +reef @osd
+        +quincy @osd
         osd_deep_scrub_interval_cv float advanced +reef.8 @osd <0 >0.4 =0.2
          Random spread of deep scrub times: their standard deviation as a fraction of the interval
         osd_deep_scrub_randomize_ratio float advanced =0.15
          Probability that a scheduled scrub is made deep before that is due; Ceph 20.2 does not read it
-        +reef @osd
+        +quincy @osd
         osd_deep_scrub_stride size advanced =524288
          Size of each read of object data in a deep scrub
-        +reef @osd
+        +quincy @osd
         +umbrella =4194304
         osd_deep_scrub_keys int advanced =1024
          Number of omap entries in each read of a deep scrub
-        +reef @osd
+        +quincy @osd
         osd_deep_scrub_update_digest_min_age int advanced =7200
          Seconds for which an object must be unmodified before a deep scrub records its checksum
-        +reef @osd
+        +quincy @osd
         osd_deep_scrub_large_omap_object_key_threshold uint advanced @osd \
         &osd_deep_scrub_large_omap_object_value_sum_threshold =200000
          Number of omap keys in one object above which a deep scrub raises LARGE_OMAP_OBJECTS
-        +reef @osd @mds
+        +quincy @osd @mds
         osd_deep_scrub_large_omap_object_value_sum_threshold size advanced @osd \
         &osd_deep_scrub_large_omap_object_key_threshold =1073741824
          Total omap size of one object above which a deep scrub raises LARGE_OMAP_OBJECTS
@@ -201,20 +203,21 @@ extension OptionDeclarations {
         +reef.8 =50000
         osd_class_dir str advanced =/usr/lib/x86_64-linux-gnu/rados-classes
          Directory that holds the shared libraries of RADOS object classes
-        +reef @osd =lib/x86_64-linux-gnu/rados-classes
+        +quincy @osd
+        +reef =lib/x86_64-linux-gnu/rados-classes
         osd_open_classes_on_start bool advanced =true
          Load all permitted object classes when the OSD starts instead of on first use
-        +reef @osd
+        +quincy @osd
         osd_class_load_list str advanced =cephfs hello journal lock log numops otp rbd refcount rgw rgw_gc \
         timeindex user version cas cmpomap queue 2pc_queue fifo
          Object classes that an OSD may load, or * for all
-        +reef @osd
+        +quincy @osd
         +tentacle =cephfs hello journal lock log numops otp rbd refcount rgw rgw_gc timeindex user version \
         cas cmpomap queue 2pc_queue fifo sem_set
         osd_class_default_list str advanced =cephfs hello journal lock log numops otp rbd refcount rgw \
         rgw_gc timeindex user version cas cmpomap queue 2pc_queue fifo
          Object classes that clients may call without caps that name the class, or * for all
-        +reef @osd
+        +quincy @osd
         +tentacle =cephfs hello journal lock log numops otp rbd refcount rgw rgw_gc timeindex user version \
         cas cmpomap queue 2pc_queue fifo sem_set
         osd_check_for_log_corruption bool advanced

@@ -30,7 +30,7 @@ struct FSReadCommands: MDSMapCommands {
             return call.reply(plain: filesystem.text(at: call.release)) { $0.dump("filesystem", filesystem) }
         },
         query("fs lsflags") { handler, call in
-            let flags = try handler.visibleFilesystem(call).mdsMap.flags.states
+            let flags = try handler.visibleFilesystem(call).mdsMap.flags.states(at: call.release)
             return call.reply(plain: flags.filter(\.isSet).map { " " + $0.name }.joined()) { formatter in
                 formatter.object("flags_state") { for (name, isSet) in flags { $0.bool(name, isSet) } }
             }

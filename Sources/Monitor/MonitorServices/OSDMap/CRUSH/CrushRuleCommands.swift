@@ -99,7 +99,7 @@ struct CrushRuleCommands: OSDMapCommands {
         guard let number = next.crush.rule(named: name) else { return .reply("rule \(name) does not exist") }
         return try changeCrush { crush in
             guard !next.pools.contains(where: { Int($0.value.crushRule) == number }) else {
-                let rule = call.release >= .reef ? "rule \(name) (\(number))" : "ruleset \(name) \(number)"
+                let rule = call.release >= .quincy ? "rule \(name) (\(number))" : "ruleset \(name) \(number)"
                 throw CommandError(.busy, "crush \(rule) is in use")
             }
             try withPlainCrushErrors { try crush.removeRule(number) }

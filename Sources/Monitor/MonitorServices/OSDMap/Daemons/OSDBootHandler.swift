@@ -81,7 +81,7 @@ package struct OSDBootHandler: OSDMapComponent {
         }
         // OSDs may be two releases older than the monitors.
         let oldest = CephRelease(rawValue: context.release.rawValue - 2)
-        if context.release >= .reef, let needed = ReleaseRequirements.of(oldest)?.connections,
+        if context.release >= .quincy, let needed = ReleaseRequirements.of(oldest)?.connections,
             !features.contains(needed)
         {
             return ("OSD", "because the osd lacks CEPH_FEATURE_SERVER_\(oldest.name.uppercased())")

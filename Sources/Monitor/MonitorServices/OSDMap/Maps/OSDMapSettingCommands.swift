@@ -124,7 +124,7 @@ struct OSDMapSettingCommands: OSDMapCommands {
         }
         guard next.upOSDCount > 0 || isSure else { throw CommandError.noOSDsUp }
         // A monitor accepts its own release and the two before it.
-        if call.release >= .reef, Int(release.rawValue) + 2 < Int(call.release.rawValue) {
+        if call.release >= .quincy, Int(release.rawValue) + 2 < Int(call.release.rawValue) {
             throw CommandError(.operationNotPermitted, "not supported for this release")
         }
         guard release >= .mimic, let needed = ReleaseRequirements.of(release) else {

@@ -57,10 +57,10 @@ struct PoolCommands: OSDMapCommands {
         return .propose("pool '\(wanted.name)' created")
     }
 
-    /// Whether a pool name is reserved: since 17.2, names that begin with a dot need confirmation. Ceph reports this
+    /// Whether a pool name is reserved: since 18.2, names that begin with a dot need confirmation. Ceph reports this
     /// refusal without an error code.
     private func isReserved(_ name: String, _ call: CommandCall) throws -> Bool {
-        try call.release >= .quincy && name.hasPrefix(".") && !call.isSure()
+        try call.release >= .reef && name.hasPrefix(".") && !call.isSure()
     }
 
     private static var reservedName: RequestOutcome { .reply("pool names beginning with . are not allowed") }

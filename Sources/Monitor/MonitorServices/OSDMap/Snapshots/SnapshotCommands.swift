@@ -50,7 +50,7 @@ struct SnapshotCommands: OSDMapCommands {
             $0.snapEpoch = epoch
         }
         // 16.2 does not notify the OSDs, which then keep the snapshot's objects.
-        if call.release >= .reef {
+        if call.release >= .quincy {
             draft.removeSnapshot(snap, of: number)
         }
         return .propose("removed pool \(name) snap \(snapshot)")

@@ -31,7 +31,7 @@ struct TierCommands: OSDMapCommands {
         let (tierNumber, tier, tierName) = try pool(call, "tierpool", in: next)
         if let done = try checkBecomesTier(number, base, tierNumber, tier) { return done }
         let isForced =
-            try call.release >= .reef
+            try call.release >= .quincy
             ? call.arguments.boolOrString("force_nonempty")
             : call.arguments.string("force_nonempty") == "--force-nonempty"
         if let sum = service.poolSum(tierNumber), sum.numObjects != 0, !isForced {
