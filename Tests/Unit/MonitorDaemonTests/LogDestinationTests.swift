@@ -34,6 +34,17 @@ import Testing
             channel: LogChannel.cluster)
     }
 
+    @Test(arguments: [(7, "mon_cluster_log_file_level"), (8, "mon_cluster_log_level")])
+    mutating func `the level of the cluster log is the option that the point release has`(
+        point: Int, name: String
+    ) throws {
+        (options.release, options.pointRelease) = (.quincy, point)
+        #expect(options.table.option(named: name) != nil)
+        try set(name, "warn")
+        let route = ClusterLogSettings(options).route(LogChannel.cluster)
+        #expect(route.takes(entry(.warn, "")) && !route.takes(entry(.info, "")))
+    }
+
     @Test mutating func `a running monitor's log goes where its options say`() throws {
         try set("log_to_file", "false")
         try set("mon_cluster_log_to_file", "false")

@@ -27,7 +27,7 @@ struct ClusterLogSettings: Equatable, Sendable {
         graylog = ChannelValues(options.string(.mon_cluster_log_to_graylog))
         graylogHosts = ChannelValues(options.string(.mon_cluster_log_to_graylog_host))
         graylogPorts = ChannelValues(options.string(.mon_cluster_log_to_graylog_port))
-        let isNew = options.release >= .reef
+        let isNew = options.table.option(named: StringOption.mon_cluster_log_level.rawValue) != nil
         levels = ChannelValues(options.string(isNew ? .mon_cluster_log_level : .mon_cluster_log_file_level))
         syslogLevels = ChannelValues(isNew ? "" : options.string(.mon_cluster_log_to_syslog_level))
     }

@@ -135,7 +135,7 @@ extension OptionDeclarations {
          Print committed cluster log entries on the monitor's standard error
         mon_cluster_log_to_syslog str advanced !runtime @mon =default=false
          Whether monitors copy committed cluster log entries to syslog, as CHANNEL=BOOL pairs
-        mon_cluster_log_to_syslog_level str advanced -quincy !runtime @mon &mon_cluster_log_to_syslog =info
+        mon_cluster_log_to_syslog_level str advanced -quincy.8 !runtime @mon &mon_cluster_log_to_syslog =info
          Lowest severity of the cluster log entries that monitors copy to syslog
         mon_cluster_log_to_syslog_facility str advanced !runtime @mon &mon_cluster_log_to_syslog =daemon
          Syslog facility under which monitors write the cluster log, for all channels or per channel
@@ -144,9 +144,9 @@ extension OptionDeclarations {
         mon_cluster_log_file str advanced !runtime @mon &mon_cluster_log_to_file \
         =default=/var/log/ceph/$cluster.$channel.log cluster=/var/log/ceph/$cluster.log
          Files in which each monitor keeps the cluster log, as CHANNEL=PATH pairs
-        mon_cluster_log_level str advanced +quincy !runtime @mon &mon_cluster_log_file =debug
+        mon_cluster_log_level str advanced +quincy.8 !runtime @mon &mon_cluster_log_file =debug
          Lowest severity of the cluster log entries that monitors write to files and other outputs
-        mon_cluster_log_file_level str advanced -quincy !runtime @mon &mon_cluster_log_file =debug
+        mon_cluster_log_file_level str advanced -quincy.8 !runtime @mon &mon_cluster_log_file =debug
          Lowest severity of the cluster log entries that monitors write to mon_cluster_log_file
         mon_cluster_log_to_graylog str advanced !runtime @mon =false
          Whether monitors copy committed cluster log entries to Graylog, for all channels or per channel

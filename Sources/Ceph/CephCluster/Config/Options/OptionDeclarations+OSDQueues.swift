@@ -95,12 +95,12 @@ extension OptionDeclarations {
          Sequential throughput per second that mClock assumes for an HDD OSD when it prices operations
         osd_mclock_max_sequential_bandwidth_ssd size basic +quincy !runtime @osd =1258291200
          Sequential throughput per second that mClock assumes for an SSD OSD when it prices operations
-        osd_mclock_cost_per_io_usec float dev -quincy !runtime
-        osd_mclock_cost_per_io_usec_hdd float dev -quincy !runtime =25000
-        osd_mclock_cost_per_io_usec_ssd float dev -quincy !runtime =50
-        osd_mclock_cost_per_byte_usec float dev -quincy !runtime
-        osd_mclock_cost_per_byte_usec_hdd float dev -quincy !runtime =5.2
-        osd_mclock_cost_per_byte_usec_ssd float dev -quincy !runtime =0.011
+        osd_mclock_cost_per_io_usec float dev -quincy.7 !runtime
+        osd_mclock_cost_per_io_usec_hdd float dev -quincy.7 !runtime =25000
+        osd_mclock_cost_per_io_usec_ssd float dev -quincy.7 !runtime =50
+        osd_mclock_cost_per_byte_usec float dev -quincy.7 !runtime
+        osd_mclock_cost_per_byte_usec_hdd float dev -quincy.7 !runtime =5.2
+        osd_mclock_cost_per_byte_usec_ssd float dev -quincy.7 !runtime =0.011
         osd_mclock_max_capacity_iops_hdd float basic !runtime =315
          Random 4 KiB write IOPS that mClock assumes for an HDD OSD; normally measured at first start
         +quincy @osd
