@@ -187,7 +187,7 @@ WHOLE_STORES = [
 
 CASES = MEMBERS + CONFIGURATIONS + KEYRINGS + EDITS + WHOLE_STORES
 
-# The cases of `tools/test --ceph`.
+# The cases of `--quick`.
 QUICK = {
     "pacific": ["rebuild unsorted with unsorted ids", "rebuild sections", "set", "set a negative version", "rm-prefix",
                 "destructive-repair", "random-gen", "rewrite-crush", "rewrite-crush of nothing"],
