@@ -244,7 +244,7 @@ import Testing
     }
 
     @Test func `Long input, which takes the vectorized path, has the same checksum`() {
-        for count in 0..<1500 {
+        for count in Array(0..<1600) + [3071, 3072, 3073, 20_000] {
             let bytes = (0..<count).map { UInt8(truncatingIfNeeded: $0 &* $0 &+ count) }
             var pieces = UInt32.max
             for start in stride(from: 0, to: count, by: 100) {

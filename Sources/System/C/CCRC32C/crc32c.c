@@ -38,16 +38,42 @@ static uint32_t extend_by_table(uint32_t crc, const uint8_t *bytes, size_t count
 
 #include <immintrin.h>
 
+static inline uint64_t word_at(const uint8_t *bytes) {
+    uint64_t word;
+    memcpy(&word, bytes, 8);
+    return word;
+}
+
 /// Processes eight bytes per instruction. Each step depends on the previous one, which limits throughput.
 __attribute__((target("sse4.2"))) static uint32_t extend_by_word(uint32_t crc, const uint8_t *bytes, size_t count) {
     uint64_t value = crc;
-    for (; count >= 8; bytes += 8, count -= 8) {
-        uint64_t word;
-        memcpy(&word, bytes, 8);
-        value = _mm_crc32_u64(value, word);
-    }
+    for (; count >= 8; bytes += 8, count -= 8) value = _mm_crc32_u64(value, word_at(bytes));
     for (; count > 0; bytes++, count--) value = _mm_crc32_u8((uint32_t)value, *bytes);
     return (uint32_t)value;
+}
+
+#define STREAMS __attribute__((target("sse4.2,pclmul")))
+
+/// Advances a remainder by n bytes, given the factor x^(8n - 33) modulo the polynomial.
+STREAMS static inline uint64_t advance(uint64_t crc, uint32_t factor) {
+    __m128i product = _mm_clmulepi64_si128(_mm_cvtsi64_si128((int64_t)crc), _mm_cvtsi32_si128((int)factor), 0x00);
+    return _mm_crc32_u64(0, (uint64_t)_mm_cvtsi128_si64(product));
+}
+
+/// Processes three parts of the input at once, because a CPU can start a CRC instruction in each of the three cycles that one takes.
+STREAMS static uint32_t extend_by_streams(uint32_t crc, const uint8_t *bytes, size_t count) {
+    enum { part = 512 };
+    const uint32_t by_one_part = 0xdd7e3b0c, by_two_parts = 0x170076fa;
+    for (; count >= 3 * part; bytes += 3 * part, count -= 3 * part) {
+        uint64_t first = crc, second = 0, third = 0;
+        for (size_t offset = 0; offset < part; offset += 8) {
+            first = _mm_crc32_u64(first, word_at(bytes + offset));
+            second = _mm_crc32_u64(second, word_at(bytes + part + offset));
+            third = _mm_crc32_u64(third, word_at(bytes + 2 * part + offset));
+        }
+        crc = (uint32_t)(advance(first, by_two_parts) ^ advance(second, by_one_part) ^ third);
+    }
+    return extend_by_word(crc, bytes, count);
 }
 
 #define FOLDING __attribute__((target("avx2,sse4.2,pclmul,vpclmulqdq")))
@@ -87,7 +113,8 @@ FOLDING static uint32_t extend_by_folding(uint32_t crc, const uint8_t *bytes, si
 
 uint32_t crc32c_extend(uint32_t crc, const void *bytes, size_t count) {
     if (!__builtin_cpu_supports("sse4.2")) return extend_by_table(crc, bytes, count);
-    if (count < 256 || !__builtin_cpu_supports("vpclmulqdq")) return extend_by_word(crc, bytes, count);
+    if (count < 256 || !__builtin_cpu_supports("pclmul")) return extend_by_word(crc, bytes, count);
+    if (!__builtin_cpu_supports("vpclmulqdq")) return extend_by_streams(crc, bytes, count);
     return extend_by_folding(crc, bytes, count);
 }
 
