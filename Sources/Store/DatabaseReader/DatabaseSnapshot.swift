@@ -55,11 +55,11 @@ public final class DatabaseSnapshot: Sendable {
     package let hasCompressedLog: Bool
 
     let tables: [[TableFile]]
+    let deletedRanges: DeletedRangeSource
     /// The name of a log with a record that a reader may skip.
     let logWithIgnorableRecord: String?
     private let memTable: MemTable
     private let cache: TableCache
-    private let deletedRanges: DeletedRangeSource
 
     /// Opens the store in the directory `path`, which contains CURRENT. With `verifyChecksums`, every table
     /// block is verified when it is read; logs and the MANIFEST always are.
@@ -161,31 +161,44 @@ public final class DatabaseSnapshot: Sendable {
     public func makeCursor() -> DatabaseCursor { makeCursor(before: nil) }
 
     /// Returns an unpositioned cursor that ends before `limit`, and opens no table that begins there or later.
-    package func makeCursor(before limit: [UInt8]?) -> DatabaseCursor {
-        let tables = tables.map { level in
-            level.filter { table in limit.map(table.meta.smallest.userKey.lexicographicallyPrecedes) ?? true }
-        }
+    /// - Parameter compact: tables of ``compactTables()`` whose entries the cursor leaves out.
+    package func makeCursor(before limit: [UInt8]?, skipping compact: [CompactTable] = []) -> DatabaseCursor {
+        let children = makeChildCursors(before: limit, skipping: Set(compact.map(\.number)))
+        return DatabaseCursor(children, lastSequence: lastSequence, deletedRanges, before: limit)
+    }
+
+    /// Returns a cursor for the logs, for each table of level 0, and for each further level.
+    func makeChildCursors(before limit: [UInt8]?, skipping numbers: Set<UInt64>) -> [InternalCursor] {
+        let tables = numbers.isEmpty ? tables : tables.map { $0.filter { !numbers.contains($0.meta.number) } }
         let count = tables[0].count + tables.count
         let readahead = max(32 << 10, min(ReadWindow.usualReadahead, Self.readaheadBudget / count))
         var children: [InternalCursor] = []
         if !memTable.entries.isEmpty { children.append(MemTableCursor(memTable)) }
         let runs = tables[0].map { [$0] } + tables.dropFirst().filter { !$0.isEmpty }
         for run in runs {
-            children.append(TableRunCursor(run, cache: cache, maximumReadahead: readahead))
+            children.append(TableRunCursor(run, cache: cache, maximumReadahead: readahead, before: limit))
         }
-        return DatabaseCursor(children, lastSequence: lastSequence, deletedRanges, before: limit)
+        return children
     }
 
     /// The newest value of `key`; nil if it has none.
     /// - Throws: ``DatabaseReaderError`` if a block that the lookup needs is corrupt or unreadable.
-    public func get(_ key: [UInt8]) throws -> [UInt8]? {
-        try withBytes(of: key) { start in
+    public func get(_ key: [UInt8]) throws -> [UInt8]? { try withValue(of: key) { Array($0) } }
+
+    /// Calls `body` with the newest value of `key`, which is valid only during the call. Returns nil if there is none.
+    package func withValue<Result>(of key: [UInt8], _ body: (UnsafeRawBufferPointer) -> Result) throws
+        -> Result?
+    {
+        let hit = try withBytes(of: key) { start in
             // A type byte of 0xff sorts before both puts and deletions with the same sequence number.
             let target = InternalKeyView(
                 userKey: start, userCount: key.count, trailer: lastSequence << 8 | 0xff)
             return try PointLookup(target: target, cache: cache, deletedRanges: deletedRanges.ranges())
                 .find(memTable: memTable, tables: tables)
         }
+        guard let hit else { return nil }
+        defer { extendLifetime(hit) }
+        return body(UnsafeRawBufferPointer(hit.value))
     }
 
     /// About how many bytes on disk the keys from `from` up to and not including `to` take, to the

@@ -10,6 +10,13 @@ struct TableMeta: Sendable {
 }
 
 extension TableMeta {
+    /// Whether a user key lies within the table's bounds.
+    func covers(_ key: InternalKeyView) -> Bool {
+        let newest = InternalKeyView(userKey: key.userKey, userCount: key.userCount, trailer: .max)
+        let oldest = InternalKeyView(userKey: key.userKey, userCount: key.userCount, trailer: 0)
+        return smallest.compare(oldest) <= 0 && largest.compare(newest) >= 0
+    }
+
     /// Describes a table that no MANIFEST lists, with bounds that allow any key.
     init(number: UInt64, size: Int) {
         let last = InternalKey(userKey: [UInt8](repeating: 0xff, count: 64), trailer: 0)

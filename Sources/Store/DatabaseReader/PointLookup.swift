@@ -5,16 +5,17 @@ struct PointLookup {
     let cache: TableCache
     let deletedRanges: DeletedRanges?
 
-    func find(memTable: MemTable, tables: [[TableFile]]) throws -> [UInt8]? {
+    /// Returns a cursor at the key's value; nil if the key has none.
+    func find(memTable: MemTable, tables: [[TableFile]]) throws -> InternalCursor? {
         let cursor = MemTableCursor(memTable)
         cursor.seek(target)
-        if isHit(cursor) { return try value(of: cursor) }
-        if let hit = try newestInLevel0(tables[0]) { return try value(of: hit) }
+        if isHit(cursor) { return try unlessDeleted(cursor) }
+        if let hit = try newestInLevel0(tables[0]) { return try unlessDeleted(hit) }
         for level in tables.dropFirst() {
             // Usually only one table matches, but RocksDB can split a key's entries across adjacent tables.
             for table in level[level.firstIndex(notBefore: target)...] {
                 guard mayHold(table) else { break }
-                if let hit = try search(table) { return try value(of: hit) }
+                if let hit = try search(table) { return try unlessDeleted(hit) }
             }
         }
         return nil
@@ -54,8 +55,8 @@ struct PointLookup {
                 cursor.key.userKey, cursor.key.userCount, target.userKey, target.userCount) == 0
     }
 
-    private func value(of hit: InternalCursor) throws -> [UInt8]? {
+    private func unlessDeleted(_ hit: InternalCursor) throws -> InternalCursor? {
         if let deletedRanges, deletedRanges.hide(hit.key) { return nil }
-        return try InternalCursor.isValue(hit.key, at: hit.location) ? Array(hit.value) : nil
+        return try InternalCursor.isValue(hit.key, at: hit.location) ? hit : nil
     }
 }

@@ -1,17 +1,16 @@
 import Synchronization
 
-/// Readers of the tables that were used last, so that neighbouring look-ups do not each read an
-/// index block. Bounded, because stores have any number of tables.
+/// The tables and data blocks that lookups have used last, so that neighboring lookups do not read them again.
 final class TableCache: Sendable {
-    private struct State {
-        var readers: [ObjectIdentifier: (reader: TableReader, used: UInt64)] = [:]
-        var clock: UInt64 = 0
+    private struct BlockName: Hashable {
+        let table: ObjectIdentifier
+        let offset: Int
     }
 
-    private static let capacity = 64
-
     private let verifyChecksums: Bool
-    private let state = Mutex(State())
+    private let readers = Mutex(RecentlyUsed<ObjectIdentifier, TableReader>(mostEntries: 64))
+    /// A lookup reads one block of each table in level 0, and a block with a full osdmap has hundreds of KiB.
+    private let blocks = Mutex(RecentlyUsed<BlockName, LoadedBlock>(mostEntries: 64, mostBytes: 8 << 20))
 
     init(verifyChecksums: Bool) {
         self.verifyChecksums = verifyChecksums
@@ -19,22 +18,17 @@ final class TableCache: Sendable {
 
     func reader(for table: TableFile) throws -> TableReader {
         let key = ObjectIdentifier(table)
-        let known = state.withLock { state -> TableReader? in
-            state.clock += 1
-            guard let reader = state.readers[key]?.reader else { return nil }
-            state.readers[key]?.used = state.clock
-            return reader
-        }
-        if let known { return known }
+        if let known = readers.withLock({ $0.value(for: key) }) { return known }
         let reader = try TableReader(table, verifyChecksums: verifyChecksums)
-        state.withLock { state in
-            if state.readers.count >= Self.capacity,
-                let oldest = state.readers.min(by: { $0.value.used < $1.value.used })
-            {
-                state.readers[oldest.key] = nil
-            }
-            state.readers[key] = (reader, state.clock)
-        }
+        readers.withLock { $0.insert(reader, for: key) }
         return reader
+    }
+
+    func dataBlock(_ handle: BlockHandle, of table: TableFile, _ reader: TableReader) throws -> LoadedBlock {
+        let key = BlockName(table: ObjectIdentifier(table), offset: handle.offset)
+        if let known = blocks.withLock({ $0.value(for: key) }) { return known }
+        let block = try LoadedBlock(handle, of: reader.file, reader.decoder, isData: true)
+        blocks.withLock { $0.insert(block, for: key, bytes: block.footprint) }
+        return block
     }
 }

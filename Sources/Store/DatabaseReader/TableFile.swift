@@ -32,20 +32,15 @@ final class TableFile: Sendable {
 final class TableReader: @unchecked Sendable {
     let file: ReadOnlyFile
     let layout: TableLayout
-    let index: UnsafeBufferPointer<UInt8>
-    /// The buffers that own the bytes of `index`.
-    private let stored = ByteBuffer()
-    private let scratch = BlockScratch()
+    private let indexBlock: LoadedBlock
 
+    var index: UnsafeBufferPointer<UInt8> { indexBlock.contents }
     var decoder: BlockDecoder { layout.decoder }
 
     init(_ table: TableFile, verifyChecksums: Bool) throws {
         file = try table.open()
         layout = try TableLayout(table, file, verifyChecksums: verifyChecksums)
-        let count = layout.index.size + BlockHandle.trailerSize
-        try stored.reserve(count, keeping: 0, for: file.displayName)
-        try file.read(into: stored.base, count: count, at: layout.index.offset)
-        index = try layout.decoder.decode(UnsafePointer(stored.base), layout.index, scratch: scratch)
+        indexBlock = try LoadedBlock(layout.index, of: file, layout.decoder, isData: false)
     }
 
     /// Returns the offset of the block that would contain `target`.

@@ -19,6 +19,8 @@ struct TableLayout {
     /// The block with ranges of deleted keys.
     var deletedRanges: BlockHandle?
     var compression = TableCompression()
+    /// The size of the keys and values, if the table is compressed and has only distinct keys with values; otherwise nil.
+    var compactBytes: UInt64?
 
     private enum MetaBlock {
         static let properties = "rocksdb.properties"
@@ -31,6 +33,9 @@ struct TableLayout {
     private enum Property {
         static let compression = "rocksdb.compression"
         static let compressionOptions = "rocksdb.compression_options"
+        static let deletions = "rocksdb.deleted.keys"
+        static let keyBytes = "rocksdb.raw.key.size"
+        static let valueBytes = "rocksdb.raw.value.size"
         static let indexType = "rocksdb.block.based.table.index.type"
         static let indexHasUserKeys = "rocksdb.index.key.is.user.key"
         static let indexHasShortHandles = "rocksdb.index.value.is.delta.encoded"
@@ -48,12 +53,18 @@ struct TableLayout {
         metaindex = footer.metaindex
         var index = footer.index
         var blocks: [String: BlockHandle] = [:]
+        var markedBytes: UInt64?
         let parts = MetaBlockReader(file: file, decoder: decoder)
         try parts.forEachEntry(in: footer.metaindex) { name, value in
             guard let start = value.baseAddress else { return }
             var reader = ByteReader(start, count: value.count)
-            blocks[name] = BlockHandle(&reader, limit: footer.start)
+            if name == CompactTable.mark {
+                markedBytes = reader.varint64()
+            } else {
+                blocks[name] = BlockHandle(&reader, limit: footer.start)
+            }
         }
+        compactBytes = markedBytes
         if footer.format >= 6 { index = blocks[MetaBlock.index] }
         guard let index else {
             throw DatabaseReaderError(
@@ -78,6 +89,8 @@ struct TableLayout {
         var sequence: UInt64 = 0
         var form = IndexEncoding()
         var indexType: UInt32 = 0
+        var deletions: UInt64?
+        var rawBytes: UInt64 = 0
         try parts.forEachProperty(in: block, changing: Property.foreignSequence) { name, value in
             guard let start = value.baseAddress else { return }
             var reader = ByteReader(start, count: value.count)
@@ -85,6 +98,8 @@ struct TableLayout {
             case Property.compression: compression.name = String(decoding: value, as: UTF8.self)
             case Property.compressionOptions:
                 compression.read(options: String(decoding: value, as: UTF8.self))
+            case Property.deletions: deletions = reader.varint64()
+            case Property.keyBytes, Property.valueBytes: rawBytes &+= reader.varint64() ?? 0
             case Property.indexType: indexType = reader.fixed32() ?? 0
             case Property.indexHasUserKeys: form.hasInternalKeys = (reader.varint64() ?? 0) == 0
             case Property.indexHasShortHandles: form.hasShortHandles = (reader.varint64() ?? 0) != 0
@@ -104,6 +119,10 @@ struct TableLayout {
         indexEncoding = form
         guard isForeign else { return }
         commonSequence = sequence != 0 ? sequence : largestSequence ?? 0
+        // RocksDB's writer of such tables accepts each key only once. Only the sequence number 0 survives another ingestion.
+        if deletions == 0, commonSequence == 0, compression.name != "NoCompression" {
+            compactBytes = rawBytes
+        }
         guard commonSequence <= maximumSequence else {
             throw DatabaseReaderError(
                 .corruption, file: parts.file.displayName, offset: block.offset,

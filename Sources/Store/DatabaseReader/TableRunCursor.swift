@@ -8,14 +8,20 @@ final class TableRunCursor: InternalCursor {
     private let index = TableIndexCursor()
     /// Shares this cursor's entry storage, so that no entry is copied between the two cursors.
     private let data: BlockCursor
+    /// No table that begins at this key or later is opened.
+    private let limit: [UInt8]?
     private var position = 0
     private var reader: TableReader?
+    /// Owns the bytes of the current block, if a seek has taken it from the cache.
+    private var cachedBlock: LoadedBlock?
 
     init(
-        _ tables: [TableFile], cache: TableCache, maximumReadahead: Int = ReadWindow.usualReadahead
+        _ tables: [TableFile], cache: TableCache, maximumReadahead: Int = ReadWindow.usualReadahead,
+        before limit: [UInt8]? = nil
     ) {
         self.tables = tables
         self.cache = cache
+        self.limit = limit
         window = ReadWindow(maximumReadahead: maximumReadahead)
         let storage = CurrentEntry.makeStorage()
         data = BlockCursor(storage: storage)
@@ -30,21 +36,27 @@ final class TableRunCursor: InternalCursor {
         isValid = false
         guard let reader = try attach(0) else { return }
         try index.seekToFirst()
-        try loadFromIndex(reader) { try data.seekToFirst() }
-        try skipEmptyBlocks()
+        try loadFromIndex(reader, isSeek: false) { try data.seekToFirst() }
+        try skipEmptyBlocks(isSeek: false)
     }
 
     override func seek(_ target: InternalKeyView) throws {
         isValid = false
         guard let reader = try attach(tables.firstIndex(notBefore: target)) else { return }
-        try index.seek(target)
-        try loadFromIndex(reader) { try data.seek(target) }
-        try skipEmptyBlocks()
+        if tables[position].meta.smallest.compare(target) >= 0 {
+            // A search would silently pass over a wrong file that has only lower keys.
+            try index.seekToFirst()
+            try loadFromIndex(reader, isSeek: true) { try data.seekToFirst() }
+        } else {
+            try index.seek(target)
+            try loadFromIndex(reader, isSeek: true) { try data.seek(target) }
+        }
+        try skipEmptyBlocks(isSeek: true)
     }
 
     override func next() throws {
         try data.next()
-        if !isValid { try skipEmptyBlocks() }
+        if !isValid { try skipEmptyBlocks(isSeek: false) }
     }
 
     /// Opens the table at `position`; after the last one, returns nil and has no current table.
@@ -52,6 +64,7 @@ final class TableRunCursor: InternalCursor {
         self.position = position
         reader = nil
         guard position < tables.count else { return nil }
+        if let limit, !tables[position].meta.smallest.userKey.lexicographicallyPrecedes(limit) { return nil }
         let reader = try cache.reader(for: tables[position])
         try index.attach(reader)
         window.attach(reader.file, limit: reader.layout.limit)
@@ -60,18 +73,35 @@ final class TableRunCursor: InternalCursor {
     }
 
     /// Reads the data block that the index cursor points to, if any.
-    private func loadFromIndex(_ reader: TableReader, then move: () throws -> Void) throws {
+    private func loadFromIndex(_ reader: TableReader, isSeek: Bool, then move: () throws -> Void) throws {
         guard let handle = index.handle else { return }
-        let stored = try window.bytes(at: handle.offset, count: handle.size + BlockHandle.trailerSize)
-        let block = try reader.decoder.decode(stored, handle, scratch: scratch, isData: true)
         try data.attach(
-            block, file: reader.file.displayName, blockOffset: handle.offset,
-            commonSequence: reader.layout.commonSequence)
+            contents(of: handle, reader, isSeek: isSeek), file: reader.file.displayName,
+            blockOffset: handle.offset, commonSequence: reader.layout.commonSequence)
         try move()
+        // A scan that works in parts relies on the MANIFEST's bounds, and would skip the keys outside of them.
+        guard isValid, !tables[position].meta.covers(key) else { return }
+        isValid = false
+        throw DatabaseReaderError(
+            .corruption, file: reader.file.displayName, offset: handle.offset,
+            reason: "keys out of order: the table has a key outside of its range in the MANIFEST")
+    }
+
+    /// A scan reads each block once, so only seeks use the cache.
+    private func contents(of handle: BlockHandle, _ reader: TableReader, isSeek: Bool) throws
+        -> UnsafeBufferPointer<UInt8>
+    {
+        if isSeek {
+            let block = try cache.dataBlock(handle, of: tables[position], reader)
+            cachedBlock = block
+            return block.contents
+        }
+        let stored = try window.bytes(at: handle.offset, count: handle.size + BlockHandle.trailerSize)
+        return try reader.decoder.decode(stored, handle, scratch: scratch, isData: true)
     }
 
     /// Goes on to the following blocks and tables until there is an entry or nothing is left.
-    private func skipEmptyBlocks() throws {
+    private func skipEmptyBlocks(isSeek: Bool) throws {
         guard var reader else { return }
         while !(index.handle != nil && isValid) {
             if index.handle != nil {
@@ -81,7 +111,7 @@ final class TableRunCursor: InternalCursor {
                 reader = following
                 try index.seekToFirst()
             }
-            try loadFromIndex(reader) { try data.seekToFirst() }
+            try loadFromIndex(reader, isSeek: isSeek) { try data.seekToFirst() }
         }
     }
 }

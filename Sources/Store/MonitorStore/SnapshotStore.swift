@@ -25,7 +25,7 @@ public final class SnapshotStore: KeyValueReader {
     }
 
     public func value(of key: StoreKey) throws -> ByteBuffer? {
-        try translated { try snapshot.get(key.combined).map { ByteBuffer(bytes: $0) } }
+        try translated { try snapshot.withValue(of: key.combined) { ByteBuffer(bytes: $0) } }
     }
 
     public func approximateSize(from: [UInt8], to: [UInt8]) -> UInt64 {
