@@ -2,7 +2,7 @@ import DatabaseReader
 import SystemSupport
 
 /// Compacts an entire LevelDB database that no process has open, by reading it once in key order and writing
-/// the live entries to new tables.
+/// the live entries to new tables. Tables that are compact already stay, and are not read.
 ///
 /// LevelDB's own compaction moves everything down level by level on one thread, and so reads, compresses and
 /// writes much of the data several times. A rewrite needs free space for the live data; in
@@ -31,33 +31,37 @@ package enum DatabaseRewrite {
     ///   - blockSize: the size of a block in bytes, before compression.
     ///   - compresses: whether to compress blocks with Snappy.
     ///   - onlyIfSmaller: whether to keep the old files unless the new ones are smaller. The outcome is `done` either way.
+    ///     Otherwise every table is written again.
+    ///   - noteKept: called for each table that stays.
     ///   - observe: called for each entry that is written.
     /// - Throws: `DatabaseReaderError` if the store is corrupt, ``LevelDBWriterError`` if a system call
     ///   fails.
     package static func run(
         path: String, blockSize: Int, compresses: Bool, onlyIfSmaller: Bool = false,
-        observe: Observer = { _, _ in }
+        noteKept: (CompactTable) -> Void = { _ in }, observe: Observer = { _, _ in }
     ) throws -> Outcome {
         try run(
             DurableDirectory(path: path), blockSize: blockSize, compresses: compresses, sparing: spaceToSpare,
-            onlyIfSmaller: onlyIfSmaller, observe: observe)
+            onlyIfSmaller: onlyIfSmaller, noteKept: noteKept, observe: observe)
     }
 
     package static func run(
         _ directory: DurableDirectory, blockSize: Int, compresses: Bool, sparing: UInt64 = 0,
         tableSize: Int = DatabaseWriter.usualTableSize, onlyIfSmaller: Bool = false,
-        observe: Observer = { _, _ in }
+        noteKept: (CompactTable) -> Void = { _ in }, observe: Observer = { _, _ in }
     ) throws -> Outcome {
         guard let lock = try DatabaseLock.take(directory.path) else { return .locked }
         defer { extendLifetime(lock) }
         let snapshot = try DatabaseSnapshot(lockedPath: directory.path)
         removeLeftovers(of: snapshot, in: directory)
+        let kept = onlyIfSmaller ? try snapshot.compactTables() : []
+        kept.forEach(noteKept)
         do {
             var writer = DatabaseWriter(
                 directory, firstNumber: try firstFreeNumber(snapshot, directory), blockSize: blockSize,
                 compresses: compresses, tableSize: tableSize)
             // Only writing shows how large the live data is after compression.
-            try fill(&writer, from: snapshot, observe: observe) {
+            try fill(&writer, from: snapshot, keeping: kept, observe: observe) {
                 guard try directory.freeSpace() < sparing else { return }
                 throw LevelDBWriterError(SystemError("write to", directory.path, .noSpace))
             }
@@ -68,7 +72,7 @@ package enum DatabaseRewrite {
         } catch let error as LevelDBWriterError where error.isOutOfSpace {
             return .noSpace
         }
-        removeOldFiles(of: snapshot, in: directory)
+        removeOldFiles(of: snapshot, except: Set(kept.map(\.name)), in: directory)
         return .done
     }
 
@@ -84,12 +88,13 @@ package enum DatabaseRewrite {
 
     /// - Parameter checkSpace: called at the start, and after each MiB.
     private static func fill(
-        _ writer: inout DatabaseWriter, from snapshot: DatabaseSnapshot, observe: Observer,
-        checkSpace: () throws -> Void
+        _ writer: inout DatabaseWriter, from snapshot: DatabaseSnapshot, keeping kept: [CompactTable],
+        observe: Observer, checkSpace: () throws -> Void
     ) throws {
         do {
             var unchecked = Int.max
-            let cursor = snapshot.makeCursor()
+            var following = kept[...]
+            let cursor = snapshot.makeCursor(before: nil, skipping: kept)
             try cursor.seekToFirst()
             while cursor.isValid {
                 if unchecked >= 1 << 20 {
@@ -97,12 +102,16 @@ package enum DatabaseRewrite {
                     unchecked = 0
                 }
                 try cursor.withEntry { key, trailer, value in
+                    while let table = following.first, table.smallest.key.lexicographicallyPrecedes(key) {
+                        try writer.keep(following.removeFirst())
+                    }
                     unchecked += key.count + value.count
                     observe(key, value)
                     try writer.add(key, trailer: trailer, value)
                 }
                 try cursor.next()
             }
+            for table in following { try writer.keep(table) }
         } catch {
             writer.abandon()
             throw error
@@ -135,9 +144,11 @@ package enum DatabaseRewrite {
 
     /// Removes the old database's files. If this is interrupted, the next rewrite removes the rest, as does
     /// LevelDB when it opens the store.
-    private static func removeOldFiles(of snapshot: DatabaseSnapshot, in directory: DurableDirectory) {
+    private static func removeOldFiles(
+        of snapshot: DatabaseSnapshot, except kept: Set<String>, in directory: DurableDirectory
+    ) {
         for file in snapshot.files where FileNames.number(inNameOfOwn: file.name) != nil {
-            directory.remove(file.name)
+            if !kept.contains(file.name) { directory.remove(file.name) }
         }
     }
 

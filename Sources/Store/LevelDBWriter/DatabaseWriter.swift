@@ -19,6 +19,7 @@ package struct DatabaseWriter {
     private let firstNumber: UInt64
     private var nextNumber: UInt64
     private var table: TableContents
+    private var keptTables: [NewTable] = []
     private var previousKey: [UInt8] = []
     private var isFirst = true
 
@@ -83,6 +84,14 @@ package struct DatabaseWriter {
         try add(key, trailer: sequence << 8 | kindOfValue, value)
     }
 
+    /// Adds a table that is in the directory already. Its keys must sort after the previous key, and before the next one.
+    mutating func keep(_ compact: CompactTable) throws {
+        if !table.isEmpty { try finishTable() }
+        keptTables.append(NewTable(keeping: compact))
+        previousKey = compact.largest.key
+        isFirst = false
+    }
+
     private mutating func finishTable() throws {
         var full = Self.emptyTable(blockSize: blockSize, size: tableSize)
         swap(&full, &table)
@@ -103,7 +112,7 @@ package struct DatabaseWriter {
         let manifest: String
         do {
             if !table.isEmpty { try finishTable() }
-            let tables = try pipeline.finish()
+            let tables = try (pipeline.finish() + keptTables).sorted { $0.precedes($1) }
             let manifestSize: Int
             (manifest, manifestSize) = try writeManifest(of: tables, lastSequence: lastSequence)
             guard tables.reduce(manifestSize, { $0 + $1.size }) < limit else {

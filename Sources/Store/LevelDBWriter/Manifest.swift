@@ -1,4 +1,6 @@
-/// A table that was written.
+import DatabaseReader
+
+/// A table of a new database.
 struct NewTable: Sendable {
     let number: UInt64
     /// In bytes.
@@ -6,6 +8,24 @@ struct NewTable: Sendable {
     /// The smallest and largest internal keys in the table.
     let smallest: [UInt8]
     let largest: [UInt8]
+}
+
+extension NewTable {
+    init(keeping table: CompactTable) {
+        func encoded(_ bound: (key: [UInt8], trailer: UInt64)) -> [UInt8] {
+            var bytes = bound.key
+            bytes.append(fixed64: bound.trailer)
+            return bytes
+        }
+        self.init(
+            number: table.number, size: table.size, smallest: encoded(table.smallest),
+            largest: encoded(table.largest))
+    }
+
+    /// Compares the first user keys, which precede the trailers.
+    func precedes(_ other: NewTable) -> Bool {
+        smallest.dropLast(8).lexicographicallyPrecedes(other.smallest.dropLast(8))
+    }
 }
 
 /// The contents of a MANIFEST for a store whose tables are in one level and whose logs are empty.

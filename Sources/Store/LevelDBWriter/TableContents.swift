@@ -15,6 +15,8 @@ struct TableContents: Sendable {
     /// The last keys of all blocks, one after the other.
     private(set) var lastKeys: [UInt8] = []
     private(set) var smallest: [UInt8] = []
+    /// The size of the user keys and values.
+    private(set) var liveBytes = 0
 
     init(blockSize: Int, capacity: Int) {
         targetBlockSize = blockSize
@@ -32,6 +34,7 @@ struct TableContents: Sendable {
         key.append(contentsOf: userKey)
         key.append(fixed64: trailer)
         if isEmpty { smallest = key }
+        liveBytes += userKey.count + value.count
         key.withUnsafeBytes { builder.add($0, value) }
         if builder.blockSize >= targetBlockSize { finishBlock() }
     }

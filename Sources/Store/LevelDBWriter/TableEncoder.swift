@@ -1,7 +1,7 @@
 import CCompression
 import DatabaseReader
 
-/// Encodes blocks as a table file (LevelDB doc/table_format.md): data blocks, an empty metaindex, the index,
+/// Encodes blocks as a table file (LevelDB doc/table_format.md): data blocks, a metaindex, the index,
 /// and a footer with the handles of the last two.
 struct TableEncoder {
     private static let magic: UInt64 = 0xdb47_7524_8b80_fb57
@@ -39,11 +39,23 @@ struct TableEncoder {
                 keyStart = block.lastKeyEnd
             }
         }
-        var metaindex = BlockBuilder(restartInterval: 1)
+        var metaindex = metaindex(of: contents)
         var handles = write(&metaindex) + write(&index)
         handles.append(contentsOf: repeatElement(0, count: Self.handlesSize - handles.count))
         output.append(contentsOf: handles)
         output.append(fixed64: Self.magic)
+    }
+
+    /// Marks a compressed table, so that a later compaction can keep it without reading it.
+    private func metaindex(of contents: TableContents) -> BlockBuilder {
+        var block = BlockBuilder(restartInterval: 1)
+        guard compresses else { return block }
+        var size: [UInt8] = []
+        size.append(varint: contents.liveBytes)
+        Array(CompactTable.mark.utf8).withUnsafeBytes { name in
+            size.withUnsafeBytes { block.add(name, $0) }
+        }
+        return block
     }
 
     private mutating func write(_ builder: inout BlockBuilder) -> [UInt8] {
