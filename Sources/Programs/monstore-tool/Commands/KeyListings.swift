@@ -131,6 +131,8 @@ struct KeyListing {
         var output = Output()
         if let style = format.style {
             try listing.write(style, to: &output)
+        } else if fields.isSubset(of: .unescaped), selection.single == nil {
+            try listing.writeNames(to: &output)
         } else {
             _ = try listing.write(to: &output)
         }
@@ -159,6 +161,18 @@ struct KeyListing {
             }
         }
         return total
+    }
+
+    /// Writes a list that needs no values, which several threads can read.
+    private mutating func writeNames(to output: inout Output) throws {
+        var isFound = false
+        try reader.forEachKeyAndSize(prefix: selection.prefix) { combined, _ in
+            let (prefix, key) = StoreKey.split(combined)
+            try writeName(prefix, key, to: &output)
+            try output.write("\n")
+            isFound = true
+        }
+        hasKeys = isFound
     }
 
     private func writeName(
