@@ -241,6 +241,12 @@ let package = Package(
                 "SystemSupport", nio, nioPosix,
             ], path: "Sources/Operations/ClusterRecovery"),
         .target(
+            name: "StoreGrowth",
+            dependencies: [
+                "ByteText", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "Consensus",
+                "Monitor", "MonitorServices", "MonitorStore", "StoreAnalysis", nio,
+            ], path: "Sources/Operations/StoreGrowth"),
+        .target(
             name: "MonitorDaemon",
             dependencies: [
                 "BuildIdentity", "ByteText", "CCompression", "CCrashReport", "CephAuth", "CephCluster",
@@ -256,8 +262,8 @@ let package = Package(
         .executableTarget(
             name: "monbench",
             dependencies: [
-                "BuildIdentity", "CTCMalloc", "CephCluster", "CephCommands", "CephCommon", "CephEncoding",
-                "CephMessages",
+                "BuildIdentity", "ByteText", "CTCMalloc", "CephCluster", "CephCommands", "CephCommon",
+                "CephEncoding", "CephMessages",
                 "CephPlacement", "Consensus", "DatabaseReader", "Messenger", "Monitor", "MonitorDaemon",
                 "MonitorServices", "MonitorStore", "SeededRandom", "SystemSupport", argumentParser, histogram,
                 nio, nioConcurrency, nioPosix,
@@ -288,8 +294,8 @@ let package = Package(
                 "CephPlacement", "CephTypes", "ClusterArchive", "ClusterFounding", "ClusterPlan",
                 "ClusterRecovery",
                 "ClusterWatch", "Consensus", "DatabaseReader", "Messenger", "Monitor", "MonitorServices",
-                "MonitorStore", "SeededRandom", "StatusPage", "StoreAnalysis", "SystemSupport", "WebPort",
-                argumentParser, nio, system,
+                "MonitorStore", "SeededRandom", "StatusPage", "StoreAnalysis", "StoreGrowth", "SystemSupport",
+                "WebPort", argumentParser, nio, system,
             ],
             path: "Sources/Programs/monstore-tool"),
         .target(name: "CountedMalloc", path: "tools/dev/counted-malloc"),
@@ -367,6 +373,12 @@ let package = Package(
                 "DamagedStores", "MonitorStore",
                 "SeededRandom", "StoreAnalysis", "TestSupport", nio,
             ], path: "Tests/Unit/StoreAnalysisTests"),
+        .testTarget(
+            name: "StoreGrowthTests",
+            dependencies: [
+                "CephCluster", "CephEncoding", "CephMessages", "CephPlacement", "Consensus", "Monitor",
+                "MonitorHarness", "MonitorServices", "MonitorStore", "StoreGrowth", "TestClusters", nio,
+            ], path: "Tests/Unit/StoreGrowthTests"),
         .testTarget(
             name: "ClusterRecoveryTests",
             dependencies: [

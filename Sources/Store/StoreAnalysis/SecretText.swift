@@ -50,7 +50,7 @@ package enum SecretText {
 
     /// The audit log repeats commands as JSON. This removes values of `config-key` and of options with secret
     /// names, and keys that came with `auth import` and the like.
-    static func masked(command text: String) -> String {
+    package static func masked(command text: String) -> String {
         let text = maskingURLs(in: text)
         guard text.contains("cmd=") else { return text }
         var hidden = ["password", "secret", "secret_key", "access_key", "auth_data", "cephx_secret", "token"]

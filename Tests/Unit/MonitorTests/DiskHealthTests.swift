@@ -16,6 +16,6 @@ import Testing
             #""osd create""#, #""osd crush add","id":0,"weight":1.0,"args":["root=default","host=h"]"#,
             #""osd in","ids":["0"]"#, command,
         ] { #expect(try monitor.ask(json: #"{"prefix":\#(step)}"#).code == 0) }
-        #expect(monitor.osdMap.osdsThatBlockTrimming == "osd.0 is down and kept in by \(flag)")
+        #expect(monitor.osdMap.describe(down: [0]) == "osd.0 is down and kept in by \(flag) (since e1)")
     }
 }

@@ -23,14 +23,32 @@ extension OSDMap {
         return .deviceClass(number)
     }
 
-    /// Names the OSDs that are down but in, with the flag that keeps each in; nil if there are none. Their PGs cannot become
-    /// clean, so monitors keep every osdmap since they failed.
-    package var osdsThatBlockTrimming: String? {
-        let down = osdNumbers.filter { isDown($0) && isIn($0) }
-        guard !down.isEmpty else { return nil }
+    /// The epoch in which an OSD last went down; 1 if it has never been up.
+    package func downEpoch(of osd: Int32) -> UInt64 {
+        max(UInt64(osdInfos.element(osd, default: OSDInfo()).downAt), 1)
+    }
+
+    /// The OSDs that have been down since one of `epochs`, in the order of their failures.
+    ///
+    /// While its PGs are not clean, an OSD holds the osdmaps since its failure. So it holds none of a range of untrimmed epochs if
+    /// it failed after them, and it was no obstacle to the last trim if it failed before them.
+    package func osds(downSince epochs: Range<UInt64>) -> [Int32] {
+        osdNumbers.filter { isMissed($0) && epochs.contains(downEpoch(of: $0)) }
+            .sorted { downEpoch(of: $0) < downEpoch(of: $1) }
+    }
+
+    /// Whether PGs may wait for an OSD. An OSD that is out and has never been up has never had any.
+    private func isMissed(_ osd: Int32) -> Bool {
+        exists(osd) && isDown(osd) && (isIn(osd) || downEpoch(of: osd) > 1)
+    }
+
+    /// Names OSDs that are down, with the flag that keeps each in and the epoch of its failure.
+    package func describe(down: [Int32]) -> String {
         let parents = CrushParents(crush)
-        let named = down.prefix(5).map {
-            "osd.\($0) is down \(reasonForIn(source(of: .noOut, .noOut, for: $0, parents: parents)))"
+        let named = down.prefix(5).map { osd in
+            let noOut = source(of: .noOut, .noOut, for: osd, parents: parents)
+            return
+                "osd.\(osd) is down \(isIn(osd) ? reasonForIn(noOut) : "and out") (since e\(downEpoch(of: osd)))"
         }
         return named.joined(separator: ", ")
             + (down.count > 5 ? ", and \(down.count - 5) more OSDs are down" : "")

@@ -160,12 +160,10 @@ package final class AuthService: ServiceState, PaxosService {
         }
     }
 
-    package func trimTarget() throws -> UInt64 {
-        // Only the newest version is ever requested.
-        let kept = context.tunables.maxJoinDrift * 2
-        let latest = try number(StoreKeyName.fullLatest)
-        return lastCommitted > kept ? min(lastCommitted - kept, latest) : 0
-    }
+    /// Only the newest version is ever requested.
+    package var keptVersions: KeptVersions? { KeptVersions(context.tunables.maxJoinDrift &* 2) }
+
+    package func trimTarget() throws -> UInt64 { min(oldestKeptVersion, try number(StoreKeyName.fullLatest)) }
 
     // MARK: Messages
 

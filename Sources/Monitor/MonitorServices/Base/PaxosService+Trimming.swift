@@ -8,15 +8,24 @@ extension PaxosService {
         if context.quorum.isLeader { trimIfDue() }
     }
 
+    /// Describes a trim that would make `target` the oldest version.
+    package func retention(to target: UInt64) -> VersionRetention {
+        VersionRetention(
+            name: name, first: firstCommitted, last: lastCommitted, kept: keptVersions, target: target,
+            smallestTrim: context.tunables.serviceTrimMin)
+    }
+
+    /// The oldest of the ``PaxosService/keptVersions``; 0 if all versions stay.
+    var oldestKeptVersion: UInt64 { keptVersions?.oldest(upTo: lastCommitted) ?? 0 }
+
     private func trimIfDue() {
         guard isWriteable else { return }
         failingTasks[.trimming] = nil
         do {
             let target = try trimTarget()
-            guard target >= firstCommitted, target > 0 else { return }
+            guard retention(to: target).isTrimDue else { return }
             let available = target - firstCommitted
-            let (least, most) = (context.tunables.serviceTrimMin, context.tunables.serviceTrimMax)
-            guard least == 0 || available >= least else { return }
+            let most = context.tunables.serviceTrimMax
             let end = most > 0 && available > most ? firstCommitted + trimLimit(available, most) : target
             guard end > firstCommitted else { return }
             var transaction = StoreTransaction()

@@ -65,7 +65,9 @@ package protocol PaxosService: ServiceState, WriteableService {
     var storesFullVersions: Bool { get }
     /// Whether further changes may join a pending state that is already due to be proposed.
     var gathersChanges: Bool { get }
-    /// The oldest version to keep; 0 to trim nothing (`get_trim_to`).
+    /// The number of newest versions that a trim leaves; nil if the service is never trimmed.
+    var keptVersions: KeptVersions? { get }
+    /// The oldest version to keep; 0 to trim nothing (`get_trim_to`). By default, ``keptVersions`` alone decides.
     func trimTarget() throws -> UInt64
     /// Adds the changes that a trim needs besides erasing versions and full maps.
     func encodeTrimExtra(into transaction: inout StoreTransaction, first: UInt64) throws
@@ -138,7 +140,8 @@ extension PaxosService {
     package var publishingCost: Duration { .zero }
     package var storesFullVersions: Bool { false }
     package var gathersChanges: Bool { true }
-    package func trimTarget() throws -> UInt64 { 0 }
+    package var keptVersions: KeptVersions? { nil }
+    package func trimTarget() throws -> UInt64 { oldestKeptVersion }
     package func encodeTrimExtra(into transaction: inout StoreTransaction, first: UInt64) throws {}
     package func onActive() {}
     package func onRestart() {}

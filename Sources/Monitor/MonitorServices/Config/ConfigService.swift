@@ -140,7 +140,7 @@ package final class ConfigService: ServiceState, PaxosService {
     package func proposalDelay() -> Duration? { .zero }
 
     /// A few old versions are kept, though none is needed.
-    package func trimTarget() throws -> UInt64 { lastCommitted > 5 ? lastCommitted - 5 : 0 }
+    package var keptVersions: KeptVersions? { KeptVersions(5) }
 
     /// Drops pending changes that would change nothing.
     /// - Returns: whether any are left.

@@ -110,7 +110,7 @@ package final class HealthService: ServiceState, PaxosService {
     }
 
     /// Old versions are never read, so only a few are kept.
-    package func trimTarget() throws -> UInt64 { lastCommitted > 5 ? lastCommitted - 5 : 0 }
+    package var keptVersions: KeptVersions? { KeptVersions(5) }
     package func shouldStashFull() -> Bool { false }
 
     // MARK: Messages

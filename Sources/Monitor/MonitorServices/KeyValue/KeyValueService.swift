@@ -79,9 +79,7 @@ package final class KeyValueService: ServiceState, PaxosService {
         _ = try next(KeyValueVersion.self, in: proposal)
     }
 
-    package func trimTarget() throws -> UInt64 {
-        lastCommitted > KeyValueVersion.history ? lastCommitted - KeyValueVersion.history : 0
-    }
+    package var keptVersions: KeptVersions? { KeptVersions(KeyValueVersion.history) }
 
     package func shouldStashFull() -> Bool { false }
 

@@ -123,11 +123,10 @@ package final class LogService: ServiceState, PaxosService {
         context.emit(.writeFile(name: "external_log_to", text: "\(writtenTo)\n"))
     }
 
-    package func trimTarget() throws -> UInt64 {
-        let kept: UInt64 = context.options.int(.mon_max_log_epochs)
-        // A start replays the versions after the last summary, which may be older than a limit that was just lowered.
-        return min(lastCommitted > kept ? lastCommitted - kept : 0, try number(StoreKeyName.fullLatest))
-    }
+    package var keptVersions: KeptVersions? { KeptVersions(.mon_max_log_epochs, in: context.options) }
+
+    /// A start replays the versions after the last summary, which may be older than a limit that was just lowered.
+    package func trimTarget() throws -> UInt64 { min(oldestKeptVersion, try number(StoreKeyName.fullLatest)) }
 
     /// Log lines are not urgent; Ceph's proposal interval of one second is soon enough.
     package var isAwaited: Bool { false }

@@ -195,12 +195,12 @@ package final class MDSMapService: ServiceState, PaxosService {
         transaction.put(StorePrefix.mdsMetadata, Self.metadataKey, context.encoded(pendingMetadata))
     }
 
+    package var keptVersions: KeptVersions? { KeptVersions(.mon_max_mdsmap_epochs, in: context.options) }
+
     package func trimTarget() throws -> UInt64 {
         let forced = settings.forcedTrimTarget
         let floor = forced <= lastCommitted ? forced : 0
-        let most = settings.maxEpochs
-        guard lastCommitted - firstCommitted > most else { return floor }
-        return max(floor, lastCommitted - most)
+        return oldestKeptVersion > firstCommitted ? max(floor, oldestKeptVersion) : floor
     }
 
     /// Each version is a full map.

@@ -159,10 +159,9 @@ package final class MgrService: ServiceState, PaxosService {
     }
 
     /// As many maps as `mon_max_mgrmap_epochs` are kept.
-    package func trimTarget() throws -> UInt64 {
-        let kept: UInt64 = context.options.int(.mon_max_mgrmap_epochs)
-        return UInt64(map.epoch) > kept ? UInt64(map.epoch) - kept : 0
-    }
+    package var keptVersions: KeptVersions? { KeptVersions(.mon_max_mgrmap_epochs, in: context.options) }
+
+    package func trimTarget() throws -> UInt64 { keptVersions?.oldest(upTo: UInt64(map.epoch)) ?? 0 }
 
     package func shouldStashFull() -> Bool { false }
 

@@ -83,7 +83,7 @@ package final class MgrStatService: ServiceState, PaxosService {
     package func read(_ proposal: StoreTransaction) throws { _ = try next(MgrStat.self, in: proposal) }
 
     /// Old versions are never read, so only a few are kept.
-    package func trimTarget() throws -> UInt64 { lastCommitted > 5 ? lastCommitted - 5 : 0 }
+    package var keptVersions: KeptVersions? { KeptVersions(5) }
     package func shouldStashFull() -> Bool { false }
 
     package func dumpReport(to formatter: inout CephFormatter) {

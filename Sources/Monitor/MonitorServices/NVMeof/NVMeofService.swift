@@ -93,10 +93,9 @@ package final class NVMeofService: ServiceState, PaxosService {
 
     package func shouldStashFull() -> Bool { false }
 
-    package func trimTarget() throws -> UInt64 {
-        let kept: UInt64 = context.options.int(.mon_max_nvmeof_epochs)
-        return UInt64(map.epoch) > kept ? UInt64(map.epoch) - kept : 0
-    }
+    package var keptVersions: KeptVersions? { KeptVersions(.mon_max_nvmeof_epochs, in: context.options) }
+
+    package func trimTarget() throws -> UInt64 { keptVersions?.oldest(upTo: UInt64(map.epoch)) ?? 0 }
 
     // MARK: Changes
 

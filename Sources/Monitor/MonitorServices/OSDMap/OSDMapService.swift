@@ -189,7 +189,14 @@ package final class OSDMapService: ServiceState, PaxosService {
 
     package func read(_ proposal: StoreTransaction) throws { try encoder.verify(proposal) }
 
+    package var keptVersions: KeptVersions? { KeptVersions(.mon_min_osdmap_epochs, in: context.options) }
+
     package func trimTarget() throws -> UInt64 { try history.trimTarget() }
+
+    /// The trim that follows once all PGs are clean, and all OSDs have the newest map.
+    package var retentionOnceClean: VersionRetention {
+        retention(to: history.trimTarget(ifCleanSince: lastCommitted))
+    }
 
     package func encodeTrimExtra(into transaction: inout StoreTransaction, first: UInt64) throws {
         try history.encodeTrimExtra(into: &transaction, first: first)
@@ -197,6 +204,9 @@ package final class OSDMapService: ServiceState, PaxosService {
 
     /// The reason why old maps cannot be trimmed; nil if there is none.
     package var trimObstacle: String? { history.trimObstacle }
+
+    /// The state that stops every trim, however clean the PGs are.
+    package var trimStop: OSDMapTrimStop? { history.trimStop }
 
     // MARK: Subscriptions
 

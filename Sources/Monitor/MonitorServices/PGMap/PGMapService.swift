@@ -117,10 +117,7 @@ package final class PGMapService: ServiceState, PaxosService {
     }
 
     /// Keeps 500 versions, the default of `mon_max_pgmap_epochs`, an option that 16.2 no longer has.
-    package func trimTarget() throws -> UInt64 {
-        let kept: UInt64 = 500
-        return lastCommitted > kept ? lastCommitted - kept : 0
-    }
+    package var keptVersions: KeptVersions? { KeptVersions(500) }
 
     // MARK: OSD map
 

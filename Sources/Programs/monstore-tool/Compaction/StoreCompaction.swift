@@ -1,5 +1,5 @@
 import MonitorStore
-import StoreAnalysis
+import StoreGrowth
 import SystemSupport
 
 /// Compacts a closed store in the first way that fits its disk: as a copy next to the old files, in steps by the engine, or as a
@@ -41,8 +41,10 @@ final class StoreCompaction {
 
     /// Says what compaction cannot remove. A store that cannot be read gets no advice.
     func noteAdvice() {
-        guard let live = try? liveData(), let reader = try? SnapshotStore(path: database) else { return }
-        for reason in StoreGrowth(reader, sizes: live.bytesByPrefix, onDisk: 0).reasons {
+        guard let reader = try? SnapshotStore(path: database), let usage = try? StoreUsage(reader) else {
+            return
+        }
+        for reason in GrowthReport(reader, usage, onDisk: nil).reasons {
             Terminal.note("compaction cannot remove this: \(reason.sentence)\n  → \(reason.advice)")
         }
     }

@@ -52,25 +52,35 @@ final class StoredOSDMaps: OSDMapComponent {
     }
 
     func trimTarget() throws -> UInt64 {
-        guard context.quorum.isFormed, !isTrimming, service.pgCreation.creating.pgs.isEmpty,
-            !settings.blocksTrim
-        else { return 0 }
-        var floor = UInt64(minLastEpochClean)
+        guard context.quorum.isFormed, !isTrimming, trimStop == nil else { return 0 }
+        return trimTarget(ifCleanSince: UInt64(minLastEpochClean))
+    }
+
+    var trimStop: OSDMapTrimStop? {
+        if settings.blocksTrim { return .debugOption }
+        let creating = service.pgCreation.creating.pgs
+        return creating.isEmpty ? nil : .creatingPGs(pools: Set(creating.keys.map(\.pool)).sorted())
+    }
+
+    /// The oldest epoch to keep if no PG and no OSD needs an epoch before `clean`; 0 to trim nothing.
+    func trimTarget(ifCleanSince clean: UInt64) -> UInt64 {
+        var floor = clean
         let forced = settings.forceTrimTo
         if forced > 0, UInt64(forced) < service.lastCommitted { floor = UInt64(forced) }
-        let kept = settings.minOSDMapEpochs
-        if floor.addingReportingOverflow(kept).partialValue > service.lastCommitted {
-            floor = kept < service.lastCommitted ? service.lastCommitted - kept : 0
-        }
+        floor = min(floor, service.oldestKeptVersion)
         return floor > service.firstCommitted ? floor : 0
     }
 
     /// The reason why old epochs are not trimmed; nil if this monitor knows none, or if few epochs are kept.
     var trimObstacle: String? {
         guard service.lastCommitted - service.firstCommitted > settings.minOSDMapEpochs else { return nil }
-        if settings.blocksTrim { return "mon_debug_block_osdmap_trim is set" }
-        if !service.pgCreation.creating.pgs.isEmpty { return "PGs are still being created" }
-        return committed.osdsThatBlockTrimming
+        switch trimStop {
+        case .debugOption: return "mon_debug_block_osdmap_trim is set"
+        case .creatingPGs: return "PGs are still being created"
+        case nil:
+            let down = committed.osds(downSince: service.retentionOnceClean.unneeded).filter(committed.isIn)
+            return down.isEmpty ? nil : committed.describe(down: down)
+        }
     }
 
     /// The oldest epoch that may still be needed: by a PG that has not been clean since, or by an OSD that is up. An
