@@ -55,6 +55,14 @@ groups:
         annotations:
           summary: The disk of the monitor at {{ $labels.instance }} has {{ $value | humanizePercentage }} free
           description: The monitor exits when the disk is full. Check the size of its store and of other files on that disk, such as logs.
+      # A healthy cluster keeps 500 to 750 osdmaps. Raise the limit if you have raised mon_min_osdmap_epochs.
+      - alert: CephMonOSDMapsNotTrimmed
+        expr: max(ceph_mon_untrimmed_osdmaps{job="ceph-mon"}) > 5000
+        for: 1h
+        labels: {severity: warning}
+        annotations:
+          summary: The monitors keep {{ $value }} osdmaps, and their stores are growing
+          description: Monitors trim osdmaps only while all PGs are clean. Run monstore-tool DIR summary on a monitor's host, which names the cause.
       - alert: CephMonHealthError
         expr: max by (code) (ceph_mon_health_check{job="ceph-mon", severity="error", code!="MON_SCRUB_MISMATCH"}) > 0
         for: 1m

@@ -66,6 +66,7 @@ final class Metrics {
         add(
             "corrupt_stores", "Corrupt stores that self-repair has replaced and kept.", "gauge",
             [" \(monitor.environment.corruptStores().count)"])
+        add("untrimmed_osdmaps", "Epochs of the osdmap that the store holds.", "gauge", [" \(storedOSDMaps)"])
         add("health_check", "1 for each health check of the monitors that fails.", "gauge", healthChecks)
         let data = monitor.environment.dataStatistics()
         add(
@@ -87,6 +88,12 @@ final class Metrics {
             }
         }
         return lines.joined(separator: "\n") + "\n"
+    }
+
+    private var storedOSDMaps: UInt64 {
+        let service = monitor.services.osdMaps
+        let first = max(service.firstCommitted, 1)
+        return service.lastCommitted < first ? 0 : service.lastCommitted - first + 1
     }
 
     /// A monitor outside the quorum knows only an old report.
