@@ -1,40 +1,32 @@
-import ByteText
 import CephCommon
+import DatabaseReader
 import SystemSupport
 
 /// The uncompressed size of a store's keys and values.
-package struct LiveData {
+package struct LiveData: Sendable {
     package private(set) var bytes: UInt64 = 0
-    /// Each prefix with its zero byte, and the value of ``bytes`` before its first key.
-    private var starts: [(prefix: [UInt8], offset: UInt64)] = []
+    /// The tables whose data is counted, but was not read.
+    package private(set) var keptTables: [CompactTable] = []
 
     package init() {}
 
     /// Reads a whole store.
     package init(of reader: any KeyValueReader) throws {
-        let cursor = try reader.makeCursor()
-        try cursor.seekToFirst()
-        while cursor.isValid {
-            add(cursor.rawKey, cursor.rawValue)
-            try cursor.next()
-        }
+        try reader.forEachKeyAndSize { key, valueSize in bytes += UInt64(key.count + valueSize) }
     }
 
-    /// - Parameter key: a combined key that sorts after the previous one.
     package mutating func add(_ key: UnsafeRawBufferPointer, _ value: UnsafeRawBufferPointer) {
-        if starts.last.map({ key.starts(with: $0.prefix) }) != true {
-            starts.append((key.prefix { $0 != 0 } + [0], bytes))
-        }
-        bytes += UInt64(key.count + value.count)
+        bytes &+= UInt64(key.count + value.count)
     }
 
-    package var bytesByPrefix: [String: UInt64] {
-        // Each prefix ends where the next begins.
-        let ends = starts.dropFirst().map(\.offset) + [bytes]
-        let sizes = zip(starts, ends).map { start, end in
-            (String(cephBytes: start.prefix.dropLast()), end - start.offset)
-        }
-        return Dictionary(sizes, uniquingKeysWith: +)
+    mutating func add(_ other: LiveData) {
+        bytes &+= other.bytes
+        keptTables += other.keptTables
+    }
+
+    mutating func add(keeping table: CompactTable) {
+        bytes &+= table.liveBytes
+        keptTables.append(table)
     }
 
     /// Warns if `ceph-mon` could fill the disk by writing this data again without compression, as it does by default.

@@ -70,12 +70,7 @@ package struct RocksDBRewrite {
         // Only a snapshot that is taken under the exchange's lock is sure to have every write.
         let source = try SnapshotStore(path: path)
         let builder = try RocksDBBuilder(path: newPath, options: StoreOptions(rewriting: path).rocksdb)
-        let cursor = source.makeCursor()
-        try cursor.seekToFirst()
-        while cursor.isValid {
-            try builder.put(cursor.rawKey, cursor.rawValue)
-            try cursor.next()
-        }
+        try builder.copy(source.snapshot)
         try builder.finish()
         guard let key = try source.firstDifference(from: SnapshotStore(path: newPath)) else { return }
         throw StoreError(

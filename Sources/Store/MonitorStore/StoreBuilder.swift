@@ -128,7 +128,7 @@ extension LevelDBStore {
     /// Frees the space of all overwritten and erased values of a database that is not open. This is much
     /// faster than opening and compacting it, and a corrupt block stops it before anything is changed.
     /// - Parameter onlyIfSmaller: whether to keep the old files unless the new ones are smaller.
-    /// - Returns: the data that was read; nil, with the database unchanged, if the disk lacks the free space for both
+    /// - Returns: the live data; nil, with the database unchanged, if the disk lacks the free space for both
     ///   old and new files, or if the tables need Bloom filters.
     package static func rewrite(path: String, options: LevelDBOptions, onlyIfSmaller: Bool) throws
         -> LiveData?
@@ -138,11 +138,13 @@ extension LevelDBStore {
         try MoveRecord.refuse(path)
         try DatabaseDirectory.refuseOther(than: .leveldb, path)
         var live = LiveData()
+        var kept: [CompactTable] = []
         let outcome = try translated {
             try DatabaseRewrite.run(
                 path: path, blockSize: options.tableBlockSize, compresses: options.compression,
-                onlyIfSmaller: onlyIfSmaller, observe: { live.add($0, $1) })
+                onlyIfSmaller: onlyIfSmaller, noteKept: { kept.append($0) }, observe: { live.add($0, $1) })
         }
+        for table in kept { live.add(keeping: table) }
         switch outcome {
         case .done: return live
         case .noSpace: return nil

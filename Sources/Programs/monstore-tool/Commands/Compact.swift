@@ -46,7 +46,7 @@ struct Compact: ParsableCommand, StoreWritingCommand {
                 "cannot compact: \(error). \(retry) \(RepairAdvice.newDirectory()) "
                     + "on a disk with free space; the repaired copy is compacted too")
         }
-        compaction.noteAdvice()
+        compaction.noteResult()
         compaction.noteExpansion()
     }
 }

@@ -160,8 +160,8 @@ struct StoreCopier {
     let writesDataDirectory: Bool
     let keysPerTransaction: Int
     let reportsProgress: Bool
-    /// The free space that the copy must leave on its disk.
-    var headroom: UInt64 = 0
+    /// Whether the copy stops before it fills its disk.
+    var leavesHeadroom = false
     private(set) var liveData = LiveData()
     private var keys: UInt64 = 0
     private var bytes: UInt64 = 0
@@ -187,10 +187,8 @@ struct StoreCopier {
         try cursor.seekToFirst()
         repeat {
             try Interruption.check()
-            if headroom > 0, bytes >= nextCheck {
-                guard try FileSystemSpace(of: FileSystem.parent(of: database)).available >= headroom else {
-                    throw SystemError("write", database, .noSpace)
-                }
+            if leavesHeadroom, bytes >= nextCheck {
+                try Self.requireHeadroom(for: database)
                 nextCheck = bytes + 1 << 20
             }
             var count = 0
@@ -207,6 +205,12 @@ struct StoreCopier {
             transactions += 1
             try report(to: &output)
         } while cursor.isValid
+    }
+
+    /// Fails if the disk of a new database is nearly full.
+    static func requireHeadroom(for database: String) throws {
+        let available = try FileSystemSpace(of: FileSystem.parent(of: database)).available
+        guard available >= CompactionSpace.headroom else { throw SystemError("write", database, .noSpace) }
     }
 
     private func report(to output: inout Output) throws {

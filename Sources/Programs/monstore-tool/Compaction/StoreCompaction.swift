@@ -1,3 +1,5 @@
+import ByteText
+import CephCommon
 import MonitorStore
 import StoreGrowth
 import SystemSupport
@@ -8,6 +10,9 @@ import SystemSupport
 /// A sorted copy writes each live key once, while the engine rewrites it once per level. Only writing shows how large the result
 /// is, so each way is tried, and a copy that is no smaller than the store is discarded.
 final class StoreCompaction {
+    /// A prefix with fewer bytes on disk is not worth a note.
+    private static let largePrefix: UInt64 = 16 << 20
+
     private let directory: MonitorDirectory
     private let scratch: ScratchDisk?
     private let settings = StoreSettings.shared
@@ -39,7 +44,7 @@ final class StoreCompaction {
             "the disk is too full to rewrite every table; with --scratch DIR, compact may free more")
     }
 
-    /// Says what compaction cannot remove. A store that cannot be read gets no advice.
+    /// Explains the live data of a store that does not fit its disk. A store that cannot be read gets no advice.
     func noteAdvice() {
         guard let reader = try? SnapshotStore(path: database), let usage = try? StoreUsage(reader) else {
             return
@@ -47,6 +52,30 @@ final class StoreCompaction {
         for reason in GrowthReport(reader, usage, onDisk: nil).reasons {
             Terminal.note("compaction cannot remove this: \(reason.sentence)\n  → \(reason.advice)")
         }
+    }
+
+    /// Names the tables that were not examined, and the largest part of a store that is still large.
+    func noteResult() {
+        let tool = "monstore-tool \(Escape.shellWord(directory.path ?? database))"
+        if let kept = measuredData?.keptTables, !kept.isEmpty {
+            let size = CephUnits.bytes(kept.reduce(0) { $0 + UInt64($1.size) })
+            Terminal.note(
+                "tables of \(size) were compact already, and were not read; `\(tool) check` verifies them")
+        }
+        guard let (prefix, size) = try? largestPrefix(), size >= Self.largePrefix else { return }
+        Terminal.note(
+            "compaction cannot remove live data, of which '\(URLEscape.escape(prefix))' has the most "
+                + "(\(CephUnits.bytes(size))); `\(tool) summary` shows what keeps it")
+    }
+
+    /// Reads only the indexes of the tables, and the first key of each prefix.
+    private func largestPrefix() throws -> (prefix: String, size: UInt64)? {
+        let store = try SnapshotStore(path: database)
+        let sizes = try store.prefixes().map { prefix in
+            let range = StoreKey.range(of: prefix)
+            return (prefix: prefix, size: store.approximateSize(from: range.from, to: range.to))
+        }
+        return sizes.max { $0.size < $1.size }
     }
 
     func noteExpansion() {
@@ -114,7 +143,8 @@ final class StoreCompaction {
         }
         let exchange = try StoreExchange(compacting: directory)
         guard exchange.isAtomic || mayMoveFiles else { return false }
-        let size = try copyLiveData(to: exchange.newDatabase)
+        let keepsTables = exchange.isAtomic && sizeToBeat != nil
+        let size = try copyLiveData(to: exchange.newDatabase, keepsTables: keepsTables)
         guard size < sizeToBeat ?? .max else {
             StoreExchange.discard(exchange.newDatabase)
             return true
@@ -123,17 +153,35 @@ final class StoreCompaction {
         return true
     }
 
+    /// - Parameter keepsTables: whether the copy may share the compact tables of a RocksDB store.
     /// - Returns: the size of the copy.
-    private func copyLiveData(to path: String) throws -> UInt64 {
+    private func copyLiveData(to path: String, keepsTables: Bool = false) throws -> UInt64 {
+        try Interruption.whileCatching {
+            let source = try SnapshotStore(path: database)
+            switch directory.engine {
+            case .leveldb: measuredData = try copyLevelDB(source, to: path)
+            case .rocksdb: measuredData = try copyRocksDB(source, to: path, keepsTables: keepsTables)
+            }
+        }
+        return DatabaseDirectory.size(of: path)
+    }
+
+    private func copyLevelDB(_ source: SnapshotStore, to path: String) throws -> LiveData {
         var output = Output()
         var copier = StoreCopier(writesDataDirectory: false, keysPerTransaction: 1, reportsProgress: false)
-        copier.headroom = CompactionSpace.headroom
-        try Interruption.whileCatching {
-            try copier.run(
-                from: SnapshotStore(path: database).makeCursor(), to: path, directory.engine, output: &output)
+        copier.leavesHeadroom = true
+        try copier.run(from: source.makeCursor(), to: path, .leveldb, output: &output)
+        return copier.liveData
+    }
+
+    private func copyRocksDB(_ source: SnapshotStore, to path: String, keepsTables: Bool) throws -> LiveData {
+        let builder = try RocksDBBuilder(path: path, options: settings.options.rocksdb)
+        let live = try builder.copy(source.snapshot, linkingFrom: keepsTables ? database : nil) {
+            try Interruption.check()
+            try StoreCopier.requireHeadroom(for: path)
         }
-        measuredData = copier.liveData
-        return DatabaseDirectory.size(of: path)
+        try builder.finish()
+        return live
     }
 
     // MARK: Another disk

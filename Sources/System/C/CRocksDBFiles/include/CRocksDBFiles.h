@@ -54,18 +54,21 @@ char *rocksdb_files_compact(
     rocksdb_files *files, void *database, const char *from, size_t fromCount, const char *to, size_t toCount,
     bool rewritesLastLevel);
 
-/// Writes ascending keys straight into the tables of an empty database.
+/// Writes ascending keys as tables in the directory of an empty database.
 typedef struct rocksdb_tables rocksdb_tables;
 
-/// `database` is a `rocksdb_t`, which must outlive the result.
-rocksdb_tables *rocksdb_tables_create(void *database);
+/// `database` is a `rocksdb_t`, which must outlive the result. Each table is called `name`, followed by a number.
+rocksdb_tables *rocksdb_tables_create(void *database, const char *name);
 
 void rocksdb_tables_destroy(rocksdb_tables *tables);
 
-/// Adds the puts of a `rocksdb_writebatch_t`. Returns null, or an error message that the caller frees.
-char *rocksdb_tables_add(rocksdb_tables *tables, void *batch);
+/// Returns null, or an error message that the caller frees.
+char *rocksdb_tables_put(rocksdb_tables *tables, const char *key, size_t keySize, const char *value, size_t valueSize);
 
-/// Makes all entries durable. Returns null, or an error message that the caller frees.
+/// Moves the tables whose names begin with `name` into the database. Returns null, or an error message that the caller frees.
+char *rocksdb_ingest_tables(void *database, const char *name);
+
+/// Completes and syncs the last table. Returns null, or an error message that the caller frees.
 char *rocksdb_tables_finish(rocksdb_tables *tables);
 
 /// Adds a backup of an open `rocksdb_t` to a directory of RocksDB's backup engine, and sets `number` to its id.
