@@ -380,6 +380,9 @@ let package = Package(
                 "MonitorHarness", "MonitorServices", "MonitorStore", "StoreGrowth", "TestClusters", nio,
             ], path: "Tests/Unit/StoreGrowthTests"),
         .testTarget(
+            name: "MonbenchTests", dependencies: ["MonitorStore", "TestSupport", "monbench"],
+            path: "Tests/Integration/MonbenchTests"),
+        .testTarget(
             name: "ClusterRecoveryTests",
             dependencies: [
                 "CLevelDB", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",

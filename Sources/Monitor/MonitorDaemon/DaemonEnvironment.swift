@@ -40,7 +40,8 @@ package final class DaemonEnvironment: Environment {
     package let database: any DatabaseStore
     private let sink: any DaemonLog
     package let dataDirectory: String
-    private let isSynced: Bool
+    /// False disables syncs, for benchmarks.
+    package var isSynced: Bool
     private var writer: StoreWriter?
     private lazy var liveDataSize = LiveDataSize(database: RepairFiles(directory: dataDirectory).database)
     private lazy var diskProbe = DiskProbe(directory: database.path)

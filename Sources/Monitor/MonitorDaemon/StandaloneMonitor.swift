@@ -24,12 +24,12 @@ package final class StandaloneMonitor: @unchecked Sendable {
     ///   - synced: false disables syncs, to measure their cost.
     package static func create(
         in directory: String, on loop: any EventLoop, engine: StoreEngine = .leveldb, synced: Bool = true,
-        log: any DaemonLog = QuietLog()
+        log: any DaemonLog = QuietLog(), options: MonitorOptions = MonitorOptions()
     ) throws -> StandaloneMonitor {
         let mkfs = MonitorMkfs(
             monmap: try initialMap(), keyring: ByteBuffer(cephText: MonitorKeyring.generate()))
         try MonitorDataDirectory.mkfs(mkfs, in: directory, engine: engine)
-        return try open(directory, on: loop, synced: synced, log: log)
+        return try open(directory, on: loop, synced: synced, log: log, options: options)
     }
 
     /// Starts the monitor of an existing store.

@@ -72,10 +72,11 @@ struct ClusterOptions: ParsableArguments {
     }
 
     /// Runs the load against one cluster, once for each number of clients.
-    func measure(_ path: String, _ group: any EventLoopGroup) async throws -> [BenchResult] {
+    func measure(_ path: String, _ group: any EventLoopGroup) async throws -> BenchReport {
         let cluster = try await credentials.target(path, group)
         let target = atLeader ? try await QuorumTargets(cluster, group).leader : cluster
-        return try await KeyCleanup.around(target, group) { try await runLoads(on: target, group) }
+        let results = try await KeyCleanup.around(target, group) { try await runLoads(on: target, group) }
+        return BenchReport(results, BenchDocument(valueSize: valueSize, cluster: path))
     }
 
     private func runLoads(on target: MonClientConfiguration, _ group: any EventLoopGroup) async throws
@@ -103,8 +104,6 @@ struct ClusterOptions: ParsableArguments {
             readPercent: reads)
     }
 }
-
-enum BenchFormat: String, ExpressibleByArgument, CaseIterable { case plain, json }
 
 /// Removes the keys that the benchmark has written.
 enum KeyCleanup {
@@ -161,6 +160,7 @@ struct ClusterBench: AsyncParsableCommand {
     var conf = Invocation.cephConfiguration ?? "/etc/ceph/ceph.conf"
 
     @OptionGroup var options: ClusterOptions
+    @OptionGroup var chart: ChartOption
 
     @Option(
         help: "The leader's pid file. Sends SIGKILL to the leader and measures the write outage."
@@ -176,6 +176,9 @@ struct ClusterBench: AsyncParsableCommand {
         }
         guard failover == nil || !options.atLeader else {
             throw ValidationError("--at-leader cannot be used with --failover, which kills the leader")
+        }
+        guard failover == nil || chart.chart == nil else {
+            throw ValidationError("--chart cannot be used with --failover, which times one write")
         }
     }
 
@@ -194,9 +197,9 @@ struct ClusterBench: AsyncParsableCommand {
                     : "writes succeeded again after \(seconds.fixed(2)) s")
             return
         }
-        let results = try await options.measure(conf, group)
-        let report = BenchReport(results: results, valueSize: options.valueSize, synced: true)
-        print(options.format == .json ? try jsonText(report.document) : report.text)
+        let report = try await options.measure(conf, group)
+        print(try options.format.text(of: [report]))
+        try chart.write([report])
     }
 
     /// Warns about options that have no effect. They are not errors, because released versions accept them.
@@ -208,44 +211,6 @@ struct ClusterBench: AsyncParsableCommand {
                 "\($0) has no effect with --failover, which times one write"
             }
         for line in lines { try? OpenFile(.error).write("monbench: \(line)\n".utf8) }
-    }
-}
-
-/// Runs two clusters in turn and compares them.
-struct CompareBench: AsyncParsableCommand {
-    static let configuration = CommandConfiguration(
-        commandName: "compare",
-        abstract: "Benchmarks two clusters in turn and prints ratios (first over second).",
-        discussion: "  monbench compare first/ceph.conf second/ceph.conf --clients 1,32"
-    )
-
-    @Argument(help: "The first cluster's ceph.conf.")
-    var first: String
-    @Argument(help: "The second cluster's ceph.conf.")
-    var second: String
-    @OptionGroup var options: ClusterOptions
-
-    func run() async throws {
-        let group = MultiThreadedEventLoopGroup(numberOfThreads: 2)
-        let firstResults = try await options.measure(first, group)
-        let secondResults = try await options.measure(second, group)
-        if options.format == .json {
-            let documents = ["first": firstResults, "second": secondResults].mapValues {
-                BenchReport(results: $0, valueSize: options.valueSize, synced: true).document
-            }
-            return print(try jsonText(documents))
-        }
-        print("                   median (ms)     commits per second       first / second")
-        print("                  first   second     first   second     median   per second")
-        for (one, other) in zip(firstResults, secondResults) {
-            let medians = (one.percentile(50), other.percentile(50))
-            let latencyRatio = medians.1 > 0 ? medians.0 / medians.1 : 0
-            let rateRatio = other.perSecond > 0 ? one.perSecond / other.perSecond : 0
-            print(
-                one.name.leftAligned(13), medians.0.fixed(3, width: 9), medians.1.fixed(3, width: 8),
-                one.perSecond.fixed(0, width: 9), other.perSecond.fixed(0, width: 8),
-                latencyRatio.fixed(2, width: 10), rateRatio.fixed(1, width: 12))
-        }
     }
 }
 

@@ -23,6 +23,12 @@ final class ClusterLoad: Sendable {
         var running: Int
         var end: ContinuousClock.Instant?
         var failure: (any Error)?
+        var roundBegan = ContinuousClock.now
+
+        mutating func endRound(at now: ContinuousClock.Instant) {
+            result.endRound(after: now - roundBegan)
+            roundBegan = now
+        }
     }
 
     private let plan: Plan
@@ -42,6 +48,7 @@ final class ClusterLoad: Sendable {
     /// Runs the plan, and returns the latency of every command.
     func run(_ clients: [MonClient]) async throws -> BenchResult {
         let began = ContinuousClock.now
+        state.withLockedValue { $0.roundBegan = began }
         if let seconds = plan.seconds {
             state.withLockedValue {
                 $0.remaining = 1_000_000_000
@@ -51,10 +58,21 @@ final class ClusterLoad: Sendable {
         await withCheckedContinuation { (done: CheckedContinuation<Void, Never>) in
             for (number, client) in clients.enumerated() { next(number, client, done) }
         }
-        var result = state.withLockedValue { $0.result }
-        result.elapsed = ContinuousClock.now - began
-        if let failure = state.withLockedValue({ $0.failure }) { throw failure }
-        return result
+        return try state.withLockedValue { state in
+            if let failure = state.failure { throw failure }
+            state.endRound(at: .now)
+            return state.result
+        }
+    }
+
+    /// The load goes on from one round to the next, so that many clients stay busy.
+    private func record(_ latency: Duration, at now: ContinuousClock.Instant, in state: inout State) {
+        state.result.record(latency)
+        let round = state.result.rounds.count + 1
+        let isOver =
+            plan.seconds.map { now - state.roundBegan >= .seconds($0) / BenchResult.roundCount }
+            ?? (state.result.count >= plan.commands * round / BenchResult.roundCount)
+        if isOver, round < BenchResult.roundCount { state.endRound(at: now) }
     }
 
     private func next(_ number: Int, _ client: MonClient, _ done: CheckedContinuation<Void, Never>) {
@@ -74,10 +92,10 @@ final class ClusterLoad: Sendable {
         }
         let started = ContinuousClock.now
         client.command(json(number, turn)) { [self] outcome in
-            let latency = ContinuousClock.now - started
+            let now = ContinuousClock.now
             state.withLockedValue { state in
                 switch outcome {
-                case .success(let reply) where reply.code == 0: state.result.record(latency)
+                case .success(let reply) where reply.code == 0: record(now - started, at: now, in: &state)
                 case .success(let reply): state.failure = BenchError("\(reply.status) (\(reply.code))")
                 case .failure(let error): state.failure = error
                 }

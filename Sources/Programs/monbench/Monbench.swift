@@ -7,11 +7,19 @@ import Monitor
 struct Monbench: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "monbench",
-        abstract: "Benchmarks Ceph monitors: commits, failover, authentication and large clusters.",
+        abstract: "Benchmarks Ceph monitors and their disks.",
         version: "monbench \(BuildIdentity.description)",
-        subcommands: [
-            StoreBench.self, ClusterBench.self, CompareBench.self, FleetBench.self, LargeBench.self,
-            TraceBench.self,
-            ScanBench.self, LoginBench.self,
+        subcommands: [DiskBench.self, StoreBench.self, ClusterBench.self, CompareBench.self],
+        groupedSubcommands: [
+            CommandGroup(
+                name: "Developers'",
+                subcommands: [
+                    FleetBench.self, LargeBench.self, TraceBench.self, ScanBench.self, LoginBench.self,
+                ])
         ])
+}
+
+struct BenchError: Error, CustomStringConvertible {
+    let description: String
+    init(_ description: String) { self.description = description }
 }

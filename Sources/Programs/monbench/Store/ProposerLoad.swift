@@ -1,39 +1,39 @@
 import CephCommands
-import CephEncoding
-import Consensus
 import Monitor
 import MonitorDaemon
 import MonitorServices
-import MonitorStore
 import NIOCore
+import SystemSupport
 
-/// A closed-loop load on an in-process monitor: each proposer waits for a reply before it sends the next command.
-struct ProposerLoad {
-    let host: StandaloneMonitor
-    let proposers: Int
+/// A closed-loop load of config keys: each proposer waits for a reply before it sends the next command.
+final class ProposerLoad: StoreLoad {
     let valueSize: Int
-    let commits: Int
-    /// A prefix for the result's name.
-    var label = ""
+    private let store: BenchStore
+    private var result: BenchResult
 
-    func run() throws -> BenchResult {
-        let name = label + (proposers == 1 ? "1 proposer" : "\(proposers) proposers")
-        let promise = host.loop.makePromise(of: BenchResult.self)
-        let (proposers, valueSize, commits, host) = (proposers, valueSize, commits, host)
-        host.loop.execute {
-            let run = Run(
-                monitor: host.monitor, name: name, proposers: proposers, valueSize: valueSize,
-                commits: commits,
-                promise: promise)
-            run.start()
-        }
-        return try promise.futureResult.wait()
+    var results: [BenchResult] { [result] }
+
+    /// - Parameter label: a prefix for the result's name.
+    init(_ store: BenchStore, proposers: Int, valueSize: Int, label: String) {
+        self.store = store
+        self.valueSize = valueSize
+        let name = proposers == 1 ? "1 proposer" : "\(proposers) proposers"
+        result = BenchResult(name: label + name, proposers: proposers)
     }
 
-    /// The state of a run. It is confined to the monitor's event loop.
-    private final class Run {
+    func runRound(commits: Int) throws {
+        let promise = store.host.loop.makePromise(of: BenchResult.self)
+        store.host.loop.execute { [host = store.host, result, valueSize] in
+            Round(host.monitor, adding: commits, to: result, valueSize: valueSize, promise).start()
+        }
+        result = try promise.futureResult.wait()
+        try MeasuredDisk.checkForStop()
+    }
+
+    /// The state of a round. It is confined to the monitor's event loop.
+    private final class Round {
         private let monitor: Monitor
-        private let session: Session
+        private let session = Session.ofBenchmark
         private let value: String
         private var result: BenchResult
         private var remaining: Int
@@ -42,17 +42,15 @@ struct ProposerLoad {
         private let began = ContinuousClock.now
 
         init(
-            monitor: Monitor, name: String, proposers: Int, valueSize: Int, commits: Int,
-            promise: EventLoopPromise<BenchResult>
+            _ monitor: Monitor, adding commits: Int, to result: BenchResult, valueSize: Int,
+            _ promise: EventLoopPromise<BenchResult>
         ) {
             self.monitor = monitor
             self.promise = promise
-            session = Session(connection: ConnectionID(0), name: EntityName(.client, 0))
-            session.caps = .allowAll
+            self.result = result
             value = String(repeating: "v", count: valueSize)
-            result = BenchResult(name: name, proposers: proposers)
             remaining = commits
-            running = proposers
+            running = result.proposers
         }
 
         func start() {
@@ -60,10 +58,10 @@ struct ProposerLoad {
         }
 
         private func propose(_ proposer: Int) {
-            guard remaining > 0 else {
+            guard remaining > 0, !DeferredStop.isPending else {
                 running -= 1
                 if running == 0 {
-                    result.elapsed = ContinuousClock.now - began
+                    result.endRound(after: ContinuousClock.now - began)
                     promise.succeed(result)
                 }
                 return

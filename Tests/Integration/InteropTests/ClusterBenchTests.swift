@@ -8,7 +8,7 @@ import Testing
 
 /// Runs `monbench` against swift-ceph-mon.
 @Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
-struct MonbenchTests {
+struct ClusterBenchTests {
     private func runs(_ arguments: [String]) throws -> [[String: Any]] {
         let measured = try Program.run(Program.built("monbench"), arguments + ["-f", "json"], limit: 180)
         try #require(measured.status == 0, "\(measured.errorText)")
@@ -63,20 +63,6 @@ struct MonbenchTests {
         #expect(try !cluster.ceph("config-key", "ls").text.contains("monbench/"))
     }
 
-    @Test func `a mistyped directory is refused, and not created`() throws {
-        let scratch = try TemporaryDirectory()
-        let run = try Program.run(
-            Program.built("monbench"), ["store", "--directory", "\(scratch.path)/typo"])
-        #expect(run.status == 64 && run.errorText.contains("not a directory"))
-        #expect(try FileManager.default.contentsOfDirectory(atPath: scratch.path).isEmpty)
-    }
-
-    @Test func `the JSON of a run has the keys that scripts read`() throws {
-        let run = try #require(runs(["store", "--commits", "10", "--proposers", "1"]).first)
-        let keys = "commits max_ms mean_ms name p50_ms p90_ms p999_ms p99_ms per_second proposers"
-        #expect(run.keys.sorted().joined(separator: " ") == keys)
-    }
-
     @Test func `compare prints the results of both clusters as JSON`() throws {
         let cluster = try OwnCluster()
         defer { cluster.stop() }
@@ -87,7 +73,7 @@ struct MonbenchTests {
                 "json",
             ])
         let report = try JSONSerialization.jsonObject(with: result.output) as? [String: Any]
-        #expect(report?.keys.sorted() == ["first", "second"])
+        #expect(report?.keys.sorted() == ["differences", "first", "second"])
     }
 
     @Test func `clients of the leader complete all their commands`() throws {
