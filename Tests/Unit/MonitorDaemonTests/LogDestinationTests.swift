@@ -38,7 +38,8 @@ import Testing
     mutating func `the level of the cluster log is the option that the point release has`(
         point: Int, name: String
     ) throws {
-        (options.release, options.pointRelease) = (.quincy, point)
+        options.release = .quincy
+        options.pointRelease = point
         #expect(options.table.option(named: name) != nil)
         try set(name, "warn")
         let route = ClusterLogSettings(options).route(LogChannel.cluster)
