@@ -32,6 +32,15 @@ import Testing
         #expect(try FileManager.default.contentsOfDirectory(atPath: scratch.path).isEmpty)
     }
 
+    @Test func `a load that could fill the disk is refused before it starts`() throws {
+        let proposers = Array(repeating: "64", count: 500).joined(separator: ",")
+        let run = try monbench(
+            "store", "--directory", scratch.path, "--value-size=1048576", "--commits=1000000", "--proposers",
+            proposers)
+        #expect(run.errorText.contains("and the benchmark needs"))
+        #expect(try FileManager.default.contentsOfDirectory(atPath: scratch.path).isEmpty)
+    }
+
     @Test func `the JSON has the keys that scripts read, and can be compared later`() throws {
         let run = try monbench(
             "store", "--directory", scratch.path, "--commits=10", "--proposers=1", "--value-size=100000",

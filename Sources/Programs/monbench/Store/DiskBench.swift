@@ -67,7 +67,7 @@ struct DiskBench: ParsableCommand {
     }
 
     private func measure(_ disk: MeasuredDisk) throws -> BenchReport {
-        try MonitorLoad.requireSpace(in: disk, osds: osds)
+        try disk.requireSpace(for: MonitorLoad.storeSize(osds: osds))
         let floor = try SyncFloor.measure(on: disk, valueSize: 128, count: 200)
         // Every commit would miss the limit, and filling the store could take very long.
         guard floor.percentile(50) <= DiskVerdict.usualLimit else {

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CephCommon
 import FoundationEssentials
 import Glibc
 import MonitorDaemon
@@ -38,6 +39,15 @@ struct MeasuredDisk {
         for _ in 0..<100 where FileSystem.exists(scratch) {
             if (try? FileSystem.removeTree(scratch)) == nil { usleep(50_000) }
         }
+    }
+
+    /// Fails unless stores of this size leave half of the free space to the disk's other users, such as a monitor.
+    func requireSpace(for bytes: Int) throws {
+        let needed = 2 * UInt64(bytes)
+        guard let free = DiskSpace(of: scratch)?.free, free < needed else { return }
+        throw BenchError(
+            "cannot measure \(directory): it has \(CephUnits.bytes(free)) free, and the benchmark needs "
+                + "\(CephUnits.bytes(needed)); free some space, or choose a smaller load")
     }
 
     /// Ends a benchmark after a stop signal.

@@ -15,8 +15,6 @@ final class MonitorLoad: StoreLoad {
     /// A monitor trims the osdmaps when it has 750.
     private static let initialEpochs = 740
     private static let entriesPerBatch = 50
-    /// An upper bound for the store's size, with its full maps, their copies in the Paxos log, and unfinished compactions.
-    private static let bytesPerOSD: UInt64 = 400_000
 
     private(set) var valueSize = 0
     /// The latencies of both kinds of commits.
@@ -39,14 +37,8 @@ final class MonitorLoad: StoreLoad {
         try store.prepare(fill)
     }
 
-    /// Fails unless the store leaves half of the free space to the disk's other users, such as a monitor.
-    static func requireSpace(in disk: MeasuredDisk, osds: Int) throws {
-        let needed = 2 * bytesPerOSD * UInt64(osds)
-        guard let free = DiskSpace(of: disk.scratch)?.free, free < needed else { return }
-        throw BenchError(
-            "cannot measure \(disk.directory): it has \(CephUnits.bytes(free)) free, and the benchmark needs "
-                + "\(CephUnits.bytes(needed)); free some space, or lower --osds")
-    }
+    /// An upper bound for the store's size, with its full maps, their copies in the Paxos log, and unfinished compactions.
+    static func storeSize(osds: Int) -> Int { osds * 400_000 }
 
     func runRound(commits: Int) throws {
         try timeRound { for _ in 0..<commits { try commitNext() } }
@@ -85,9 +77,8 @@ final class MonitorLoad: StoreLoad {
     private func fill() throws {
         let host = store.host
         Terminal.hint("filling a temporary store with \(Self.initialEpochs) osdmaps")
-        try host.commit(
-            (0..<osds).map { _ in CommandArguments(prefix: "osd create", ["uuid": .string(UUID().uuidString)])
-            })
+        let uuids = (0..<osds).map { _ in UUID().uuidString }
+        try host.commit(uuids.map { CommandArguments(prefix: "osd create", ["uuid": .string($0)]) })
         for _ in 0..<Self.initialEpochs {
             try MeasuredDisk.checkForStop()
             try host.commit([nextWeight()])

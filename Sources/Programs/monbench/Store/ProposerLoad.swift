@@ -21,6 +21,11 @@ final class ProposerLoad: StoreLoad {
         result = BenchResult(name: label + name, proposers: proposers)
     }
 
+    /// An upper bound for the store's size. Paxos keeps up to 750 versions, and a store has four copies of a recent value.
+    static func storeSize(commits: Int, proposers: Int, valueSize: Int) -> Int {
+        min(commits, 750 * proposers) * valueSize * 4
+    }
+
     func runRound(commits: Int) throws {
         let promise = store.host.loop.makePromise(of: BenchResult.self)
         store.host.loop.execute { [host = store.host, result, valueSize] in

@@ -90,6 +90,8 @@ struct StoreBench: ParsableCommand {
     }
 
     private func measure(_ disks: [MeasuredDisk]) throws -> [BenchReport] {
+        // The directories may share a disk.
+        for disk in disks { try disk.requireSpace(for: storeSize * chosenEngines.count * disks.count) }
         let loads = try disks.map(makeLoads)
         let size = loads[0][0].valueSize
         let firstFloors = try disks.map { try SyncFloor.measure(on: $0, valueSize: size, count: commits / 2) }
@@ -106,6 +108,15 @@ struct StoreBench: ParsableCommand {
         }
     }
 
+    /// An upper bound for the stores of one engine in one directory.
+    private var storeSize: Int {
+        guard workload == .keys else { return MonitorLoad.storeSize(osds: osds ?? MonitorLoad.usualOSDs) }
+        return numbers.map {
+            ProposerLoad.storeSize(commits: commits, proposers: $0, valueSize: valueSize ?? 128)
+        }
+        .reduce(0, +)
+    }
+
     /// Returns one load for each engine and number of proposers.
     private func makeLoads(on disk: MeasuredDisk) throws -> [any StoreLoad] {
         var loads: [any StoreLoad] = []
@@ -120,9 +131,7 @@ struct StoreBench: ParsableCommand {
                     loads.append(
                         ProposerLoad(store, proposers: number, valueSize: valueSize ?? 128, label: label))
                 case .monitor:
-                    let osds = osds ?? MonitorLoad.usualOSDs
-                    try MonitorLoad.requireSpace(in: disk, osds: osds)
-                    loads.append(try MonitorLoad(store, osds: osds, label: label))
+                    loads.append(try MonitorLoad(store, osds: osds ?? MonitorLoad.usualOSDs, label: label))
                 }
             }
         }
