@@ -16,6 +16,8 @@ struct OSDMapHold {
         let name: String
         let evidence: String
         let step: String
+        /// False if the cause began so late that something else has held the oldest maps.
+        var explainsOldest = true
     }
 
     private let monitor: Monitor
@@ -33,7 +35,9 @@ struct OSDMapHold {
         causes = [trimStop, downOSDs, manager, pgs].compactMap(\.self)
     }
 
-    var holder: String { causes.first?.name ?? "something that the store does not record" }
+    var holder: String {
+        causes.first(where: \.explainsOldest)?.name ?? "something that the store does not record"
+    }
 
     /// Returns nil if the number of osdmaps is still that of a healthy cluster, whose beacons lag behind.
     func reason(freeing bytes: UInt64) -> GrowthReason? {
@@ -91,7 +95,7 @@ struct OSDMapHold {
         return Cause(
             name: "osd.\(oldest), which is down since e\(failure)",
             evidence: map.describe(down: blamed) + doubt,
-            step: "start \(subject), or \(alternative)")
+            step: "start \(subject), or \(alternative)", explainsOldest: explainsOldest)
     }
 
     /// An OSD finds the epoch in which its PGs were last clean only when it reports to a manager.
