@@ -31,10 +31,7 @@ import Testing
         try Tool.run(SmallStore.path, "store-copy", store, "128", engine.rawValue)
         try BloatedStore.fill(store, live: 20, rounds: 2)
         let expected = try Tool.run(store, "list-crc").text
-        let names = expected.split(separator: "\n").map {
-            $0.split(separator: "\t").dropLast().joined(separator: "\t")
-        }
-        #expect(try Tool.run(store, "list").text == names.map { "\($0)\n" }.joined())
+        #expect(try Tool.run(store, "list").text == expected.replacing(/\t\d+\n/, with: "\n"))
 
         let first = try Tool.run(store, "compact")
         #expect(first.errorText.contains("'mon_config_key' has the most (20 MiB)"), "\(first.errorText)")

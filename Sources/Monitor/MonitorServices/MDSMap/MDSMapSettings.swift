@@ -14,7 +14,6 @@ struct MDSMapSettings {
     var blocklistInterval: Duration { options.duration(.mon_mds_blocklist_interval) }
     /// Whether an MDS that boots replaces the one of the same name.
     var enforcesUniqueNames: Bool { options.bool(.mds_enforce_unique_name) }
-    /// The number of versions to keep.
     /// The first version to keep; 0 for no such limit.
     var forcedTrimTarget: UInt64 { options.int(.mon_mds_force_trim_to) }
     /// Whether to accept an inconsistent map.
