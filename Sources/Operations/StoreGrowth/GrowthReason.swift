@@ -20,7 +20,7 @@ package struct GrowthReason: Equatable, Sendable {
     package var effect: String? {
         guard let freedBytes, let freedOnDisk else { return nil }
         let uncompressed = diskShare < 1 ? " (\(CephUnits.bytes(freedBytes)) before compression)" : ""
-        let moment = prefix == nil ? "" : ", at the next compaction"
+        let moment = prefix == nil ? "" : ", once that data is erased and the store is compacted"
         return "frees about \(CephUnits.bytes(freedOnDisk))\(uncompressed)\(moment)"
     }
 }

@@ -80,7 +80,7 @@ struct LogFlood {
         return GrowthReason(
             sentence: "the cluster log uses \(CephUnits.bytes(bytes))\(repeats); "
                 + "\(Int(share * 100))% of its text comes from \(sender), such as \"\(line)\"",
-            advice: "\(Self.step(against: example)); the entries go once newer ones exceed \(kept)",
+            advice: "\(Self.step(against: example)); newer entries then replace these (see \(kept))",
             freedBytes: UInt64(Double(bytes + paxosCopies) * freedShare), prefix: StorePrefix.log)
     }
 

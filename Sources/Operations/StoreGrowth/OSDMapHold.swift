@@ -16,8 +16,8 @@ struct OSDMapHold {
         let name: String
         let evidence: String
         let step: String
-        /// False if the cause began so late that something else has held the oldest maps.
-        var explainsOldest = true
+        /// Whether the store shows that the cause began early enough to hold the oldest map.
+        var explainsOldest = false
     }
 
     private let monitor: Monitor
@@ -36,7 +36,13 @@ struct OSDMapHold {
     }
 
     var holder: String {
-        causes.first(where: \.explainsOldest)?.name ?? "something that the store does not record"
+        if let certain = causes.first(where: \.explainsOldest) { return certain.name }
+        return causes.first.map { "unknown; possibly \($0.name)" } ?? "unknown"
+    }
+
+    /// The epoch in which a clean cluster would have trimmed the oldest map. Its holder must have existed by then.
+    private var latestStartOfHold: UInt64 {
+        retention.first + (retention.kept?.count ?? 0) + retention.smallestTrim
     }
 
     /// Returns nil if the number of osdmaps is still that of a healthy cluster, whose beacons lag behind.
@@ -46,21 +52,25 @@ struct OSDMapHold {
         let since = time(of: retention.first).map { " since \($0.toTheSecond.prefix(10))" } ?? ""
         let finding =
             "\(retention.last - retention.first + 1) OSD maps\(since), \(unneeded) more than a clean cluster needs"
-        guard !causes.isEmpty else { return unexplained(finding, freeing: bytes) }
         return GrowthReason(
-            sentence: "\(finding): \(causes.map(\.evidence).joined(separator: "; "))",
-            advice: causes.map(\.step).joined(separator: "; ") + "; the monitors then trim by themselves",
-            freedBytes: bytes, prefix: retention.name)
+            sentence: "\(finding): \(evidence)", advice: advice, freedBytes: bytes, prefix: retention.name)
     }
 
-    private func unexplained(_ finding: String, freeing bytes: UInt64) -> GrowthReason {
-        let manager = needsManager ? "start a manager, because none is active; " : ""
-        return GrowthReason(
-            sentence: "\(finding): the store does not show the cause",
-            advice: manager
-                + "look for mon_min_osdmap_epochs in the monitors' ceph.conf; `ceph report | jq .osdmap_clean_epochs` "
-                + "shows the pool or OSD with the oldest epoch",
-            freedBytes: bytes, prefix: retention.name)
+    private var evidence: String {
+        guard !causes.isEmpty else { return "the store does not show the cause" }
+        let isDated = causes.contains(where: \.explainsOldest)
+        let doubt = isDated ? [] : ["the store does not show whether this began early enough to be the cause"]
+        return (causes.map(\.evidence) + doubt).joined(separator: "; ")
+    }
+
+    /// Whatever the store shows, a cause that it does not record may hold the maps too.
+    private var advice: String {
+        let search =
+            "look for mon_min_osdmap_epochs in the monitors' ceph.conf, and for the pool or OSD with the oldest epoch in "
+            + "`ceph report | jq .osdmap_clean_epochs`"
+        guard !causes.isEmpty else { return (needsManager ? "start a manager; " : "") + search }
+        let steps = causes.map(\.step).joined(separator: "; ")
+        return "\(steps); if the monitors do not trim within ten minutes after that, \(search)"
     }
 
     private var trimStop: Cause? {
@@ -88,14 +98,12 @@ struct OSDMapHold {
         let blamed = stillIn.isEmpty && lacksCopies ? down : stillIn
         guard let oldest = blamed.first else { return nil }
         let failure = map.downEpoch(of: oldest)
-        let explainsOldest = (failure - retention.first) / 2 <= retention.smallestTrim
-        let doubt = explainsOldest ? "" : ", which may not explain the maps before e\(failure)"
         let subject = blamed.count == 1 ? "osd.\(oldest)" : "these OSDs"
         let alternative = stillIn.isEmpty ? "add OSDs for the missing copies" : "use `ceph osd out`"
         return Cause(
             name: "osd.\(oldest), which is down since e\(failure)",
-            evidence: map.describe(down: blamed) + doubt,
-            step: "start \(subject), or \(alternative)", explainsOldest: explainsOldest)
+            evidence: map.describe(down: blamed),
+            step: "start \(subject), or \(alternative)", explainsOldest: failure <= latestStartOfHold)
     }
 
     /// An OSD finds the epoch in which its PGs were last clean only when it reports to a manager.
@@ -111,7 +119,7 @@ struct OSDMapHold {
         return Cause(
             name: "the lack of a manager",
             evidence: "\(absence), and without one the OSDs do not report that their PGs are clean",
-            step: "start a manager")
+            step: "start a manager", explainsOldest: time(of: latestStartOfHold).map { since <= $0 } ?? false)
     }
 
     /// The states of the PGs that are not clean, the most frequent first. A stale PG has no OSD that reports it.
@@ -131,7 +139,7 @@ struct OSDMapHold {
             name: "PGs that are not clean",
             evidence:
                 "the manager's last report has PGs that are not clean (\(listed.joined(separator: ", ")))",
-            step: "get all PGs active+clean (`ceph health detail` lists the others)")
+            step: "get all PGs active+clean (see `ceph health detail`)")
     }
 
     private func time(of epoch: UInt64) -> UTime? {

@@ -60,7 +60,7 @@ import Testing
         try put("mon_config_key", "mgr/other/key", value)
         let reason = try #require(reasons().first)
         #expect(reason.sentence.hasSuffix("the largest share is under '\(owner)' (20 MiB)"))
-        #expect(reason.effect == "frees about 20 MiB, at the next compaction")
+        #expect(reason.effect == "frees about 20 MiB, once that data is erased and the store is compacted")
     }
 
     @Test func `large changes are attributed to the owners of their keys`() throws {

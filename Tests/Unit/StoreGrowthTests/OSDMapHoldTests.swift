@@ -52,17 +52,20 @@ import Testing
         try GrowthReport(monitor.environment.store, StoreUsage(monitor.environment.store), onDisk: nil)
     }
 
+    private func holder() throws -> String? { try report().services.first { $0.name == "osdmap" }?.holder }
+
     private func sentence() throws -> String { try #require(report().reasons.first).sentence }
 
     @Test func `an OSD that has just failed is not blamed with the one that holds the maps`() throws {
         try reportPGs([PGState([.active, .undersized]).rawValue: 1])
-        try createPool()
         try monitor.run("osd down", ["ids": .strings(["2"])])
         let failure = cluster.map.epoch
+        try createPool()
         try commitEpochs(12)
         try monitor.run("osd down", ["ids": .strings(["0"])])
         #expect(try sentence().contains("osd.2 is down but still in (since e\(failure))"))
         #expect(try !sentence().contains("osd.0"))
+        #expect(try holder() == "osd.2, which is down since e\(failure)")
         #expect(monitor.services.osdMaps.trimObstacle == "osd.2 is down but still in (since e\(failure))")
     }
 
@@ -72,8 +75,21 @@ import Testing
         try monitor.run("osd setmaxosd", ["newmax": .int(9)])
         try monitor.run("osd create")
         try commitEpochs(12)
-        #expect(try sentence().hasSuffix("has PGs that are not clean (33 unknown, 2 down)"))
+        #expect(try sentence().contains("has PGs that are not clean (33 unknown, 2 down)"))
         #expect(try !sentence().contains("osd."))
+    }
+
+    @Test(arguments: [0, 6])
+    func `a late failure and its PGs are not called the cause of much older maps`(laterEpochs: Int) throws {
+        try reportPGs([PGState([.active, .undersized]).rawValue: 1])
+        try createPool()
+        try commitEpochs(12)
+        try monitor.run("osd down", ["ids": .strings(["0"])])
+        try commitEpochs(laterEpochs)
+        let reason = try #require(report().reasons.first)
+        #expect(reason.sentence.hasSuffix("does not show whether this began early enough to be the cause"))
+        #expect(reason.advice.contains("osdmap_clean_epochs"))
+        #expect(try holder()?.hasPrefix("unknown; possibly ") == true)
     }
 
     @Test func `a missing manager and PGs that are being created are named`() throws {
@@ -100,7 +116,7 @@ import Testing
         try cluster.tell(beacon, from: cluster.osd(0), wait: .seconds(11))
         #expect(try reason.freedBytes == before - osdMapBytes())
         #expect(try report().reasons == [])
-        #expect(try report().services.first { $0.name == "osdmap" }?.holder == "mon_min_osdmap_epochs = 4")
+        #expect(try holder() == "mon_min_osdmap_epochs = 4")
     }
 
     private func osdMapBytes() throws -> UInt64 {
