@@ -90,20 +90,12 @@ struct OSDMapHold {
 
     private var downOSDs: Cause? {
         let down = map.osds(downSince: retention.unneeded)
-        let stillIn = down.filter(map.isIn)
-        // An OSD that is out matters only if no other OSD has taken its place.
-        let lacksCopies = uncleanStates.contains {
-            !$0.state.isDisjoint(with: [.undersized, .down, .incomplete, .stale])
-        }
-        let blamed = stillIn.isEmpty && lacksCopies ? down : stillIn
-        guard let oldest = blamed.first else { return nil }
+        guard let oldest = down.first else { return nil }
         let failure = map.downEpoch(of: oldest)
-        let subject = blamed.count == 1 ? "osd.\(oldest)" : "these OSDs"
-        let alternative = stillIn.isEmpty ? "add OSDs for the missing copies" : "use `ceph osd out`"
+        let subject = down.count == 1 ? "osd.\(oldest)" : "these OSDs"
         return Cause(
-            name: "osd.\(oldest), which is down since e\(failure)",
-            evidence: map.describe(down: blamed),
-            step: "start \(subject), or \(alternative)", explainsOldest: failure <= latestStartOfHold)
+            name: "osd.\(oldest), which is down since e\(failure)", evidence: map.describe(down: down),
+            step: "start \(subject), or use `ceph osd out`", explainsOldest: failure <= latestStartOfHold)
     }
 
     /// An OSD finds the epoch in which its PGs were last clean only when it reports to a manager.
@@ -139,7 +131,7 @@ struct OSDMapHold {
             name: "PGs that are not clean",
             evidence:
                 "the manager's last report has PGs that are not clean (\(listed.joined(separator: ", ")))",
-            step: "get all PGs active+clean (see `ceph health detail`)")
+            step: "get all PGs active+clean (see `ceph health detail` and `ceph osd tree down`)")
     }
 
     private func time(of epoch: UInt64) -> UTime? {

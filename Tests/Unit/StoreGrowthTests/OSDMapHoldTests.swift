@@ -92,6 +92,17 @@ import Testing
         #expect(try holder()?.hasPrefix("unknown; possibly ") == true)
     }
 
+    @Test func `an OSD that is out is not blamed for the PGs of a later failure`() throws {
+        try reportPGs([PGState([.active, .undersized]).rawValue: 1])
+        try monitor.run("osd down", ["ids": .strings(["2"])])
+        try monitor.run("osd out", ["ids": .strings(["2"])])
+        try createPool()
+        try commitEpochs(12)
+        try monitor.run("osd down", ["ids": .strings(["1"])])
+        #expect(try !sentence().contains("osd.2"))
+        #expect(try holder() == "unknown; possibly PGs that are not clean")
+    }
+
     @Test func `a missing manager and PGs that are being created are named`() throws {
         try createPool(isCreated: false)
         try commitEpochs(12)

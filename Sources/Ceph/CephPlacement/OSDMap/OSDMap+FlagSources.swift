@@ -28,27 +28,22 @@ extension OSDMap {
         max(UInt64(osdInfos.element(osd, default: OSDInfo()).downAt), 1)
     }
 
-    /// The OSDs that have been down since one of `epochs`, in the order of their failures.
+    /// The OSDs that are in, and have been down since one of `epochs`, in the order of their failures.
     ///
     /// While its PGs are not clean, an OSD holds the osdmaps since its failure. So it holds none of a range of untrimmed epochs if
     /// it failed after them, and it was no obstacle to the last trim if it failed before them.
     package func osds(downSince epochs: Range<UInt64>) -> [Int32] {
-        osdNumbers.filter { isMissed($0) && epochs.contains(downEpoch(of: $0)) }
+        osdNumbers.filter { isDown($0) && isIn($0) && epochs.contains(downEpoch(of: $0)) }
             .sorted { downEpoch(of: $0) < downEpoch(of: $1) }
     }
 
-    /// Whether PGs may wait for an OSD. An OSD that is out and has never been up has never had any.
-    private func isMissed(_ osd: Int32) -> Bool {
-        exists(osd) && isDown(osd) && (isIn(osd) || downEpoch(of: osd) > 1)
-    }
-
-    /// Names OSDs that are down, with the flag that keeps each in and the epoch of its failure.
+    /// Names OSDs that are down but in, with the flag that keeps each in and the epoch of its failure.
     package func describe(down: [Int32]) -> String {
         let parents = CrushParents(crush)
         let named = down.prefix(5).map { osd in
             let noOut = source(of: .noOut, .noOut, for: osd, parents: parents)
             return
-                "osd.\(osd) is down \(isIn(osd) ? reasonForIn(noOut) : "and out") (since e\(downEpoch(of: osd)))"
+                "osd.\(osd) is down \(reasonForIn(noOut)) (since e\(downEpoch(of: osd)))"
         }
         return named.joined(separator: ", ")
             + (down.count > 5 ? ", and \(down.count - 5) more OSDs are down" : "")

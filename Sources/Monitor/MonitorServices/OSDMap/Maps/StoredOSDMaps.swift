@@ -78,7 +78,7 @@ final class StoredOSDMaps: OSDMapComponent {
         case .debugOption: return "mon_debug_block_osdmap_trim is set"
         case .creatingPGs: return "PGs are still being created"
         case nil:
-            let down = committed.osds(downSince: service.retentionOnceClean.unneeded).filter(committed.isIn)
+            let down = committed.osds(downSince: service.retentionOnceClean.unneeded)
             return down.isEmpty ? nil : committed.describe(down: down)
         }
     }
