@@ -86,7 +86,7 @@ struct StoreCRC: ParsableCommand {
 
     func run() throws {
         var listing = try Output(path: out)
-        var keys = KeyListing(reader: try store.openForReading(), selection: .all, fields: .crc)
+        var keys = KeyListing(reader: try store.openForReading(), selection: .all, fields: [.crc, .total])
         let crc = try keys.write(to: &listing)
         try listing.finish()
         var output = Output()
@@ -114,6 +114,8 @@ struct KeyListing {
         static let record = Fields(rawValue: 4)
         /// Plain text has the names as ceph-monstore-tool prints them, `prefix / key`.
         static let unescaped = Fields(rawValue: 8)
+        /// One checksum over all keys and values.
+        static let total = Fields(rawValue: 16)
     }
 
     let reader: any KeyValueReader
@@ -141,15 +143,13 @@ struct KeyListing {
     }
 
     /// Writes the list as Ceph's tools do.
-    /// - Returns: the checksum over everything that was listed.
+    /// - Returns: the checksum over everything that was listed, if the fields have `total`.
     mutating func write(to output: inout Output) throws -> UInt32 {
         var total = UInt32.max
         hasKeys = try selection.forEach(in: reader) { prefix, key, value in
             try writeName(prefix, key, to: &output)
-            if fields.contains(.crc) {
-                total = Self.crc(prefix, key, value, seed: total)
-                try output.write("\t\(Self.crc(prefix, key, value, seed: 0))")
-            }
+            if fields.contains(.total) { total = Self.crc(prefix, key, value, seed: total) }
+            if fields.contains(.crc) { try output.write("\t\(Self.crc(prefix, key, value, seed: 0))") }
             try output.write("\n")
             let isDecoded =
                 try fields.contains(.record)
