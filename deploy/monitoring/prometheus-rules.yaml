@@ -62,7 +62,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The monitors keep {{ $value }} osdmaps, and their stores are growing
-          description: Monitors trim osdmaps only while all PGs are clean. Run monstore-tool DIR summary on a monitor's host, which names the cause.
+          description: Monitors trim osdmaps only while all PGs are clean. Run monstore-tool DIR summary on a monitor's host, which shows what may hold them.
       - alert: CephMonHealthError
         expr: max by (code) (ceph_mon_health_check{job="ceph-mon", severity="error", code!="MON_SCRUB_MISMATCH"}) > 0
         for: 1m
