@@ -14,7 +14,7 @@ import Testing
     private func value(_ marks: RequestMark...) -> StoreTransaction {
         var transaction = StoreTransaction()
         transaction.put("osdmap", 5, ByteBuffer(string: "map"))
-        for mark in marks { mark.append(to: &transaction) }
+        RequestMark.append(marks, to: &transaction)
         return transaction
     }
 

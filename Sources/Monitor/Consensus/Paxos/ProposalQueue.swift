@@ -22,10 +22,10 @@ struct ProposalQueue {
     }
 
     /// Returns the finishers of the round that has just been committed.
-    mutating func takeFinishersOfRound() -> [Waiters.Action] { finishersOfCurrentRound.takeAll() }
+    mutating func takeFinishersOfRound() -> [Waiters.Waiter] { finishersOfCurrentRound.takeAll() }
 
     /// Drops the queued changes and returns all finishers, oldest first.
-    mutating func abandon() -> [Waiters.Action] {
+    mutating func abandon() -> [Waiters.Waiter] {
         changes = StoreTransaction()
         return finishersOfCurrentRound.takeAll() + finishersOfNextRound.takeAll()
     }

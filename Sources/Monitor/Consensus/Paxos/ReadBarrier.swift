@@ -152,9 +152,9 @@ package final class ReadBarrier: MemberComponent {
     }
 
     /// Ends the quorum's rounds, and returns the waiters.
-    func abandon() -> [Waiters.Action] {
+    func abandon() -> [Waiters.Waiter] {
         roundTimer.cancel()
-        let actions = waiting.map(\.action)
+        let actions = waiting.map { Waiters.Waiter($0.action) }
         waiting = []
         replies = [:]
         sentRound = 0

@@ -114,13 +114,8 @@ final class RequestGate: MonitorComponent {
             case .reply(let answer): monitor.reply(to: request, answer)
             case .forward: monitor.forwarder.forward(request)
             case .retry(let time): retry(request, time, service)
-            case .changed(let now, let then): propose(request, service, now: now, then)
-            case .propose(let answer, let now):
-                propose(request, service, answer, now: now) { [self] in
-                    AuditLog(monitor: monitor).finished(request)
-                    if request.hasReplyInValue { monitor.finish(request) }
-                    monitor.reply(to: request, answer)
-                }
+            case .changed(let now, let then): propose(request, service, now: now, then: then)
+            case .propose(let answer, let now): propose(request, service, answer, now: now)
             }
         } catch let time as Retry {
             retry(request, time, service)
@@ -145,10 +140,12 @@ final class RequestGate: MonitorComponent {
     }
 
     /// Proposes a service's pending change, and finishes the request once it is committed.
-    /// - Parameter done: sends the reply after the commit.
+    /// - Parameters:
+    ///   - answer: the reply to a command.
+    ///   - done: replies to any other message.
     private func propose(
         _ request: Request, _ service: (any PaxosService)?, _ answer: CommandReply? = nil, now: Bool,
-        _ done: (() throws -> Void)?
+        then done: (() throws -> Void)? = nil
     ) {
         guard let service else { return }
         monitor.writeQueues.remove(request)
@@ -156,20 +153,26 @@ final class RequestGate: MonitorComponent {
         if monitor.quorum.count > 1, let mark = monitor.forwarder.mark(for: request, answer) {
             service.add(mark)
         }
-        let finish = { [self] in
-            do { try done?() } catch { refuse(request, error) }
-            monitor.endWithoutReply(request)
-        }
         service.whenCommitted { [self] reason in
             switch reason {
             case .ready where request.session.name.type == .osd || service is OSDMapService:
-                monitor.turns.runOrPostpone(finish)
-            case .ready: finish()
+                monitor.turns.runOrPostpone { self.finishCommitted(request, answer, done) }
+            case .ready: finishCommitted(request, answer, done)
             case .again: monitor.redispatch(request)
             case .cancelled: break
             }
         }
         if now { service.proposeNow() } else { service.proposeWhenDue() }
+    }
+
+    private func finishCommitted(_ request: Request, _ answer: CommandReply?, _ done: (() throws -> Void)?) {
+        if let answer {
+            AuditLog(monitor: monitor).finished(request)
+            if request.hasReplyInValue { monitor.finish(request) }
+            monitor.reply(to: request, answer)
+        }
+        do { try done?() } catch { refuse(request, error) }
+        monitor.endWithoutReply(request)
     }
 
     private func retry(_ request: Request, _ time: Retry, _ service: (any PaxosService)?) {

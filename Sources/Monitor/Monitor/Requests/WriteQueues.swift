@@ -64,13 +64,15 @@ final class WriteQueues: MonitorComponent {
     /// - Returns: the write's index in its queue; nil if the request is no write, or has finished.
     private func insert(_ request: Request) -> Int? {
         guard let position = request.writePosition, !request.hasReply else { return nil }
-        let sender = Sender(of: request)
-        var queue = queues.removeValue(forKey: sender) ?? []
-        let index = Self.index(of: position, in: queue)
+        return Self.insert(request, at: position, into: &queues[Sender(of: request), default: []])
+    }
+
+    private static func insert(_ request: Request, at position: UInt64, into queue: inout Deque<Entry>) -> Int
+    {
+        let index = index(of: position, in: queue)
         if index == queue.count || queue[index].position != position {
             queue.insert(Entry(request: request, position: position), at: index)
         }
-        queues[sender] = queue
         return index
     }
 

@@ -33,7 +33,7 @@ final class ServiceProposer: MonitorComponent {
             hasGathered = true
             return
         }
-        let due = monitor.services.all.filter(\.mayPropose)
+        let due = monitor.services.all.filter { $0.mayPropose }
         guard monitor.isLeader, !due.isEmpty else { return }
         // Changes that arrive during the current round are proposed together in the next one.
         guard paxos.isActive else {

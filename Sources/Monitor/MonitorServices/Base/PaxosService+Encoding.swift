@@ -65,7 +65,7 @@ extension PaxosService {
             return proposalFinished()
         }
         var changes = changes
-        for mark in marks { mark.append(to: &changes) }
+        RequestMark.append(marks, to: &changes)
         isProposing = true
         context.environment.log(10, .mon, "service \(name) proposes \(changes.operations.count) changes")
         let began = environment.monotonicTime

@@ -50,7 +50,8 @@ package final class KeyValueService: ServiceState, PaxosService {
 
     package func createPending() throws {
         pending = KeyValueVersion()
-        writes = []
+        // Busy clients make about as many writes in each version.
+        writes = Set(minimumCapacity: writes.count)
     }
 
     /// Lets each client change a key once per version, as ceph-mon does.

@@ -12,6 +12,9 @@ package final class Command<Owner>: CommandEntry {
     package let prefix: String
     package let description: CommandDescription
     package let kind: CommandKind
+    package let flags: CommandDescription.Flags
+    package let module: String
+    package let needs: CapPermissions
     /// The service for which the command waits; nil for the monitor's own commands.
     package let service: ServiceLookup
     package let handler: Handler
@@ -23,6 +26,9 @@ package final class Command<Owner>: CommandEntry {
         prefix = CommandSignature.prefix(of: description.signature)
         self.description = description
         self.kind = kind
+        flags = description.flags
+        module = description.module
+        needs = description.needs
         self.service = service
         self.handler = handler
     }

@@ -20,21 +20,24 @@ package protocol CommandEntry: AnyObject, Sendable {
     /// The command's entry in ``CommandTable`` for the cluster's release.
     var description: CommandDescription { get }
     var kind: CommandKind { get }
+    var flags: CommandDescription.Flags { get }
+    /// The service whose capability a caller needs: `mon`, `osd`, `auth`, `config-key`, ….
+    var module: String { get }
+    var needs: CapPermissions { get }
 }
 
 extension CommandEntry {
     package var signature: CommandSignature { CommandSignature(description.signature) }
-    package var flags: CommandDescription.Flags { description.flags }
-    /// The service whose capability a caller needs: `mon`, `osd`, `auth`, `config-key`, ….
-    package var module: String { description.module }
     /// Whether the command may change the cluster.
     package var changesSomething: Bool { kind == .write || kind != .read && needs.contains(.write) }
     /// Whether the command changes a service's state through Paxos.
     package var changesMaps: Bool { kind == .write }
+}
 
-    package var needs: CapPermissions {
+extension CommandDescription {
+    var needs: CapPermissions {
         var needs: CapPermissions = []
-        for letter in description.requiredPermissions.utf8 {
+        for letter in requiredPermissions.utf8 {
             switch letter {
             case UInt8(ascii: "r"): needs.insert(.read)
             case UInt8(ascii: "w"): needs.insert(.write)

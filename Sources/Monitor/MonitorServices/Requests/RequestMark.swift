@@ -34,18 +34,31 @@ package struct RequestMark {
     /// the leader dies.
     private static let longestReply = 65536
 
-    func append(to transaction: inout StoreTransaction) {
-        let key = "\(monitor).\(number)"
-        if let reply, reply.code == 0, !reply.status.isEmpty || reply.output.readableBytes > 0,
-            reply.status.cephByteCount + reply.output.readableBytes <= Self.longestReply
-        {
-            var encoder = CephEncoder(capacity: 8 + reply.status.cephByteCount + reply.output.readableBytes)
-            encoder.encode(reply.status)
-            encoder.encode(reply.output)
-            transaction.put(Self.prefix, key, encoder.buffer)
-            if number & Self.readByPeonBit != 0 { request?.hasReplyInValue = true }
+    /// Adds marks to a value. Their replies are slices of one buffer, which saves two allocations for each.
+    static func append(_ marks: [RequestMark], to transaction: inout StoreTransaction) {
+        guard !marks.isEmpty else { return }
+        var encoder = CephEncoder()
+        let lengths = marks.map { $0.encodeReply(into: &encoder) }
+        var replies = encoder.buffer
+        for (mark, length) in zip(marks, lengths) {
+            let key = "\(mark.monitor).\(mark.number)"
+            if length > 0, let reply = replies.readSlice(length: length) {
+                transaction.put(prefix, key, reply)
+                if mark.number & readByPeonBit != 0 { mark.request?.hasReplyInValue = true }
+            }
+            transaction.erase(prefix, key)
         }
-        transaction.erase(Self.prefix, key)
+    }
+
+    /// - Returns: the length of the encoding; 0 if the mark carries no reply.
+    private func encodeReply(into encoder: inout CephEncoder) -> Int {
+        guard let reply, reply.code == 0 else { return 0 }
+        let size = reply.status.cephByteCount + reply.output.readableBytes
+        guard size > 0, size <= Self.longestReply else { return 0 }
+        let start = encoder.buffer.readableBytes
+        encoder.encode(reply.status)
+        encoder.encode(reply.output)
+        return encoder.buffer.readableBytes - start
     }
 
     /// The marks of one monitor's requests in a value.
