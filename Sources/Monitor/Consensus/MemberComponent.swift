@@ -21,6 +21,7 @@ extension MemberComponent {
 extension QuorumMember {
     /// The cluster's release. A monmap that names none leaves the release at which this monitor already runs.
     package var release: CephRelease { monmap.release ?? tunables.options.release }
+    package var program: MonitorProgram { environment.program }
     package var isLeader: Bool { state == .leader }
     package var isPeon: Bool { state == .peon }
     package var isInQuorum: Bool { isLeader || isPeon }

@@ -14,8 +14,6 @@ package final class QuorumMember {
     unowned let delegate: any ConsensusDelegate
     let name: String
     package var tunables: ConsensusTunables
-    /// The program that this member presents itself as to its peers.
-    package var program = MonitorProgram.own
     /// The store prefix of each service.
     package var servicePrefixes: [String] = [] {
         didSet { prefixesWithCounters = Set(servicePrefixes + [StorePrefix.paxos]) }

@@ -11,6 +11,7 @@ import SeededRandom
 final class SimulatedProcess: Environment {
     unowned let simulation: Simulation
     let host: SimulatedHost
+    let program: MonitorProgram
     /// A number that is unique among the processes of a run.
     let serial: Int
     /// The virtual time at which the process's monotonic clock was 0.
@@ -34,6 +35,7 @@ final class SimulatedProcess: Environment {
     init(_ simulation: Simulation, _ host: SimulatedHost, serial: Int) {
         self.simulation = simulation
         self.host = host
+        program = host.program
         self.serial = serial
         random = SeededRandom(seed: simulation.seed &* 1_000_003 &+ UInt64(serial))
         // As in the daemon, the clock starts with the process. Some clocks get an extra offset, to expose
@@ -46,7 +48,6 @@ final class SimulatedProcess: Environment {
             name: host.name, monmap: try MonMap.stored(in: host.disk), environment: self,
             options: SimulatedDaemons.options,
             moreServices: { [RegisterService(context: $0, name: RegisterService.prefix)] })
-        monitor.member.program = host.program
         monitor.tunables = simulation.plan.tunables
         monitor.listeningAddresses = host.addresses
         if host.isRebuilding { monitor.rebuildStore(advice: "repair a store", canGoBack: host.canGoBack) }
@@ -245,11 +246,11 @@ final class SimulatedProcess: Environment {
         host.process = nil
     }
 
-    func shouldContinue(afterViolating invariant: String) -> Bool {
-        if simulation.plan.enforcesMonitorInvariants {
-            simulation.checker.report(.monitorInvariants, "mon.\(host.name): \(invariant)")
-        }
-        return !simulation.plan.enforcesMonitorInvariants
+    /// Ignores violations in a run that studies their consequences.
+    func violation(of invariant: SafetyInvariant) -> String? {
+        guard simulation.plan.enforcesMonitorInvariants, let reason = invariant.violation else { return nil }
+        simulation.checker.report(.monitorInvariants, "mon.\(host.name): \(reason)")
+        return reason
     }
 
     func shutDown(_ reason: String) {

@@ -19,10 +19,10 @@ extension SteppedEnvironment: Environment {
         _ environment: SteppedEnvironment, options: MonitorOptions = MonitorOptions(),
         program: MonitorProgram = .own
     ) throws -> Monitor {
+        environment.program = program
         let monitor = Monitor(
             name: "a", monmap: try MonMap.stored(in: environment.store), environment: environment,
             options: options)
-        monitor.member.program = program
         try monitor.load()
         monitor.start()
         try environment.completeWrites()

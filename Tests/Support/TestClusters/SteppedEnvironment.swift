@@ -7,6 +7,7 @@ import NIOCore
 
 /// An environment for one monitor in which the caller controls when time passes and when writes become durable.
 package final class SteppedEnvironment: ConsensusEnvironment {
+    package var program = MonitorProgram.own
     package let memory: MemoryStore
     package var now = UTime(seconds: 1_700_000_000)
     package var monotonicTime = Duration.seconds(1000)

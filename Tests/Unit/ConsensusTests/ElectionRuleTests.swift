@@ -163,7 +163,7 @@ import Testing
     @Test(arguments: [false, true], [false, true])
     func `a nak names the features that this monitor lacks`(ofMonitor: Bool, ofConnection: Bool) throws {
         let script = try ElectionScript(rank: 1)
-        script.member.program = MonitorProgram(newest: .quincy, isCephMon: true)
+        script.program = MonitorProgram(newest: .quincy, isCephMon: true)
         script.becomeCandidate()
         var nak = script.message(.nak, epoch: 11)
         nak.monRelease = .quincy
@@ -227,7 +227,7 @@ import Testing
     @Test(arguments: [false, true])
     func `a victory states the quorum's mode, unless the leader is a ceph-mon`(isCephMon: Bool) throws {
         let script = try ElectionScript(rank: 0, of: 2)
-        script.member.program.isCephMon = isCephMon
+        script.program.isCephMon = isCephMon
         script.becomeCandidate()
         var vote = script.message(.ack, epoch: 11)
         vote.monRelease = .reef

@@ -28,6 +28,7 @@ final class ElectionScript: ConsensusEnvironment, ConsensusDelegate {
     var lines: [String] = []
     var reachability = PeerReachability.refused
     var continuesAfterViolation = false
+    var program = MonitorProgram.own
     var clockOffset = Duration.zero
     private(set) var failures: [String] = []
     private(set) var connectionAttempts = 0
@@ -248,7 +249,9 @@ final class ElectionScript: ConsensusEnvironment, ConsensusDelegate {
     func probeDisk() -> DiskActivity? { probedDisk }
     func rankChanged(to rank: Int) { announcedRanks.append(rank) }
     func shutDown(_ reason: String) { failures.append(reason) }
-    func shouldContinue(afterViolating invariant: String) -> Bool { continuesAfterViolation }
+    func violation(of invariant: SafetyInvariant) -> String? {
+        continuesAfterViolation ? nil : invariant.violation
+    }
 
     func log(_ level: Int, _ subsystem: LogSubsystem, _ line: @autoclosure () -> String) {
         if level <= 0 { lines.append(line()) }

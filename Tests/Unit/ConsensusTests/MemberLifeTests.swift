@@ -28,7 +28,7 @@ import Testing
         network[0].mayFail = true
         var reasons: [WakeReason] = []
         network[0].propose("two") { reasons.append($0) }
-        #expect(!member.require(false, "water is wet", "it is dry"))
+        #expect(!member.require(SafetyInvariant("water is wet", holds: false, found: "it is dry")))
         member.fail("again")
         member.end(asRemoved: "removed")
         member.exit(for: .diverged)

@@ -259,7 +259,7 @@ import Testing
     @Test func `an environment may let a member continue after a violated invariant`() throws {
         let script = try ElectionScript(rank: 1)
         script.continuesAfterViolation = true
-        #expect(script.member.require(false, "epochs grow", "one shrank"))
+        #expect(script.member.require(.epochGrows(from: 2, to: 1)))
         #expect(script.member.state == .probing)
     }
 

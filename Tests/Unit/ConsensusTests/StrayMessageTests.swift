@@ -42,7 +42,7 @@ import Testing
     @Test(arguments: [CephRelease.quincy, .tentacle])
     func `a nak stops only a monitor that really is too old`(release: CephRelease) {
         network[2].mayFail = true
-        network[2].member.program.newest = release
+        network[2].program.newest = release
         var nak = MMonElection(fsid: leader.monmap.fsid, op: .nak, epoch: leader.electionEpoch)
         nak.monRelease = .reef
         _ = replies(MMonElection.self, to: nak, from: 0, at: 2)

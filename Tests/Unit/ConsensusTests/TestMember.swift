@@ -79,6 +79,7 @@ final class TestMember: ConsensusEnvironment, ConsensusDelegate {
     var sites: [Set<Int>] { network.sites }
     var osdMapCreated: UTime { .zero }
     let ownMetadata = DaemonMetadata([MonitorProgram.metadataKey: "test"])
+    var program = MonitorProgram.own
     var ownLimit: ReleaseLimit?
     var releaseLimit: ReleaseLimit { ownLimit ?? ReleaseLimit(of: member.program) }
     let encodedCommandDescriptions = ByteBuffer(string: "commands")

@@ -104,10 +104,7 @@ package final class Elector {
     func advance(to newEpoch: UInt32) {
         // Only the epoch distinguishes one election's votes from another's. If an epoch were reused, an old
         // vote could count again and elect a second leader.
-        guard
-            member.require(
-                newEpoch >= epoch, "election epochs only grow", "\(newEpoch) would follow \(epoch)")
-        else { return }
+        guard member.require(.epochGrows(from: epoch, to: newEpoch)) else { return }
         environment.log(10, .mon, "election: epoch \(newEpoch) follows \(epoch)")
         epoch = newEpoch
         // An even epoch is written at once. An odd one is written only when this monitor proposes or votes in it.
@@ -205,11 +202,7 @@ package final class Elector {
     func vote() {
         guard let candidate = favorite, member.state == .electing else { return }
         // Any two majorities share a monitor, so with one vote each an epoch cannot have two leaders.
-        guard
-            member.require(
-                votedFor == nil || votedFor == candidate, "a monitor votes once in an epoch",
-                "in epoch \(epoch) it voted for rank \(votedFor ?? -1), and would for \(candidate)")
-        else { return }
+        guard member.require(.singleVote(for: candidate, after: votedFor, in: epoch)) else { return }
         votedFor = candidate
         environment.log(10, .mon, "election: voting for rank \(candidate) in epoch \(epoch)")
         var reply = message(.ack)
@@ -396,11 +389,7 @@ package final class Elector {
         guard isCandidate else { return }
         // Any two majorities of one monmap share a monitor, which carries the commits of the earlier quorum
         // into the later one. Smaller quorums could be disjoint and commit conflicting values.
-        guard
-            member.require(
-                voters.count >= member.monmap.majority, "a leader has the votes of a majority",
-                "\(voters.count) of \(member.monmap.count) voted")
-        else { return }
+        guard member.require(.majority(of: member.monmap, votes: voters.count)) else { return }
         environment.log(5, .mon, "I win! acked_me=\(voters.keys.sorted())")
         lastWinner = rank
         lastVotedFor = rank

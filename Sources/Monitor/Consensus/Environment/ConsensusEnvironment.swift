@@ -5,6 +5,8 @@ import MonitorStore
 
 /// The clocks, store and network of a quorum member. All calls and callbacks happen on the thread that owns the member.
 package protocol ConsensusEnvironment: BasicEnvironment {
+    /// The implementation as which this monitor appears to its peers.
+    var program: MonitorProgram { get }
 
     /// Calls `action` once, when `delay` has passed. With no delay, the messages that have arrived are read first.
     func schedule(after delay: Duration, _ action: @escaping () -> Void) -> TimerID
@@ -53,9 +55,8 @@ package protocol ConsensusEnvironment: BasicEnvironment {
 
     /// Stops the monitor after a fatal error, such as a store failure. Nothing is called afterwards.
     func shutDown(_ reason: String)
-    /// Whether to continue although an invariant is about to be violated (`QuorumMember.require`). Only a
-    /// simulation that studies the consequences returns true.
-    func shouldContinue(afterViolating invariant: String) -> Bool
+    /// Why the monitor must exit because of an invariant; nil if it may go on.
+    func violation(of invariant: SafetyInvariant) -> String?
     /// Stops the monitor because it was removed from the cluster. Nothing is called afterwards.
     func shutDownAsRemoved(_ reason: String)
     /// Restarts the monitor, which has shut down, on another store. Nothing is called afterwards.
@@ -73,7 +74,8 @@ extension ConsensusEnvironment {
     package func rankChanged(to rank: Int) {}
     package func move(to addresses: EntityAddressVector) {}
 
-    package func shouldContinue(afterViolating invariant: String) -> Bool { false }
+    package var program: MonitorProgram { .own }
+    package func violation(of invariant: SafetyInvariant) -> String? { invariant.violation }
     package func shutDownAsRemoved(_ reason: String) { shutDown(reason) }
     package var storeForCopies: any KeyValueReader { store }
     package var repairObstacle: RepairObstacle? { nil }

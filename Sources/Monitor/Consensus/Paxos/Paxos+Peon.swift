@@ -47,11 +47,7 @@ extension Paxos {
         // A promise holds even after its leader is gone. A later leader may not have seen a value that is
         // accepted under a lower proposal number, so two members could commit different values as the same
         // version. The guards above rule that out, and this check protects against a mistake in a later change.
-        guard
-            member.require(
-                message.pn >= acceptedPN, "a value is accepted under the highest number that was promised",
-                "version \(version) has proposal number \(message.pn), below \(acceptedPN)")
-        else { return }
+        guard member.require(.promiseKept(acceptedPN, by: message.pn, version: version)) else { return }
         state = .updating
         round = PaxosRound(accepting: value)
         // The peon gives up its lease, because the leader may commit as soon as it has the reply.
@@ -77,11 +73,7 @@ extension Paxos {
         // The leader commits once all members have accepted, and assumes that no peon still serves the
         // previous version. A peon that did would return stale data after another client's write had been
         // acknowledged.
-        guard
-            member.require(
-                !isLeaseValid, "a peon gives up its lease before it accepts a value",
-                "its lease is still valid")
-        else { return }
+        guard member.require(.leaseGivenUp(in: self)) else { return }
         var reply = message(.accept)
         reply.pn = begin.pn
         // The acceptance may count only in the quorum in which the value was proposed.

@@ -31,12 +31,7 @@ extension Paxos {
     }
 
     private func proposeQueuedChanges() {
-        // A member stores only one accepted, uncommitted value. A second round would overwrite the first
-        // value on some members while others commit it.
-        guard
-            member.require(
-                isActive, "a round begins only after the previous round has ended", "Paxos is \(state)")
-        else { return }
+        guard member.require(.noOpenRound(in: self)) else { return }
         if let pause = pace.remainingPause(at: environment.monotonicTime) {
             timers.pace.start(after: pause) { [self] in triggerPropose() }
             return
@@ -59,13 +54,6 @@ extension Paxos {
             round = PaxosRound(proposing: value, madeOf: changes, at: now)
         }
         let version = lastCommitted + 1
-        // A committed version may already have been applied, acknowledged and copied, so it is never proposed
-        // again. The check cannot fail as the code stands, and protects against a mistake in a later change.
-        guard
-            member.require(
-                version > lastCommitted, "a new value has a new version",
-                "version \(version) would be proposed, and \(lastCommitted) is committed")
-        else { return }
         let transaction = acceptanceTransaction(for: round.value, as: version, pn: acceptedPN)
         counters.begins += 1
         counters.begun.add(transaction)
@@ -142,28 +130,12 @@ extension Paxos {
             timers.commit.start(after: delay) { [self] in commitIfAccepted() }
             return
         }
-        guard requireSafeCommit(at: now) else { return }
+        guard member.require(.allAccepted(round.acceptedBy, of: member.quorum)) else { return }
+        guard member.require(.oldLeasesExpired(at: noCommitBefore, now: now)) else { return }
         timers.accept.cancel()
         // An acceptance extends a peon's lease promise, just as the acknowledgement of a lease does.
         leaderLeases.noteAcceptance(ofValueSent: round.started)
         commit(lastCommitted + 1)
-    }
-
-    /// Asserts the two conditions that ``commitIfAccepted()`` has waited for.
-    private func requireSafeCommit(at now: Duration) -> Bool {
-        // A member that has not accepted may still hold a lease. It may also lack the value, which would then
-        // be lost with this monitor's disk.
-        guard
-            member.require(
-                round.acceptedBy == member.quorum,
-                "a value is committed only after all quorum members have accepted it",
-                "only ranks \(round.acceptedBy.sorted()) of \(member.quorum.sorted()) have")
-        else { return false }
-        // Monitors outside the quorum have not given up their leases from the previous leader, so those must
-        // expire.
-        return member.require(
-            now >= noCommitBefore, "nothing is committed while a lease of an earlier quorum may hold",
-            "such a lease may be valid for another \(noCommitBefore - now)")
     }
 
     /// Applies the value and marks it as committed, in one durable write (`commit_start`).
@@ -264,12 +236,7 @@ extension Paxos {
         let endOfLargestTrim = firstCommitted &+ tunables.paxosTrimMax
         let newFirst = min(oldestRequired, endOfLargestTrim)
         guard firstCommitted < newFirst else { return }
-        // The newest value is needed by lagging members to catch up, and by this monitor when it starts.
-        guard
-            member.require(
-                newFirst <= lastCommitted, "trimming keeps the newest value",
-                "\(firstCommitted) to \(newFirst - 1) of \(lastCommitted) would be erased")
-        else { return }
+        guard member.require(.newestKept(in: self, trimmingTo: newFirst)) else { return }
         queueTrim(to: newFirst)
     }
 

@@ -235,12 +235,7 @@ extension Paxos {
     private func finishRecovery() {
         // A member that has not replied may have accepted a value that is committed elsewhere. Without
         // knowing that value, the leader would propose a different one as the same version.
-        guard
-            member.require(
-                recovery.promisedBy == member.quorum,
-                "a leader proposes only after all quorum members have promised to follow it",
-                "only ranks \(recovery.promisedBy.sorted()) of \(member.quorum.sorted()) have")
-        else { return }
+        guard member.require(.allPromised(recovery.promisedBy, of: member.quorum)) else { return }
         timers.collect.cancel()
         // A peon accepts only the version after its own last commit, so lagging peons must catch up first.
         for peer in recovery.peers(lacking: lastCommitted) {

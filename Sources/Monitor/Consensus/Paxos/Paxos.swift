@@ -247,11 +247,7 @@ package final class Paxos {
     func promise(toFollow number: UInt64) -> Bool {
         // With its promise, this monitor reports everything that it has accepted. Accepting an earlier
         // leader's value afterwards would make that report false.
-        guard
-            member.require(
-                number >= acceptedPN, "a promise is only replaced by one for a higher number",
-                "\(number) comes after \(acceptedPN)")
-        else { return false }
+        guard member.require(.promiseGrows(from: acceptedPN, to: number)) else { return false }
         acceptedPN = number
         promisedEpoch = member.electionEpoch
         return true

@@ -44,7 +44,8 @@ final class TurnRunner: MonitorComponent {
         body()
         while takeStep(), runNext() {}
         if steps > Self.mostSteps {
-            _ = monitor.member.require(false, "every turn ends", "one has taken \(Self.mostSteps) steps")
+            let found = "one has taken \(Self.mostSteps) steps"
+            _ = monitor.member.require(SafetyInvariant("every turn ends", holds: false, found: found))
         }
         isInTurn = false
         finish(at: environment.monotonicTime)
