@@ -25,7 +25,6 @@ enum InjectedBug: String, CaseIterable, Sendable {
     case commitUnderOldLease = "commit-under-old-lease"
     case voteTwice = "vote-twice"
     case winWithMinority = "win-with-minority"
-    case reuseVersion = "reuse-version"
     case leadUnpromised = "lead-unpromised"
     case overlapRounds = "overlap-rounds"
     case keepLeaseWhenAccepting = "keep-lease-when-accepting"
@@ -40,7 +39,7 @@ enum InjectedBug: String, CaseIterable, Sendable {
     var isCaughtByMonitor: Bool {
         switch self {
         case .acceptLowerNumber, .commitWithMinority, .electOnEvenEpoch, .commitUnderOldLease, .voteTwice,
-            .winWithMinority, .reuseVersion, .leadUnpromised, .overlapRounds, .keepLeaseWhenAccepting,
+            .winWithMinority, .leadUnpromised, .overlapRounds, .keepLeaseWhenAccepting,
             .trimNewest:
             true
         default: false

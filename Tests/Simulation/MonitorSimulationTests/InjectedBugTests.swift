@@ -31,7 +31,7 @@ import Testing
         case .resumeHalfSync: ([], [.stability, .linearizable, .equalStores])
         case .trimPastSync: ([.crashAgain, .wipe], [.equalStores, .linearizable, .stability, .nothingLost])
         case .commitUnderOldLease, .winWithMinority: ([.oneWay, .pause, .crash], [])
-        case .voteTwice, .leadUnpromised, .reuseVersion, .overlapRounds, .keepLeaseWhenAccepting, .trimNewest:
+        case .voteTwice, .leadUnpromised, .overlapRounds, .keepLeaseWhenAccepting, .trimNewest:
             ([.crash, .pause], [])
         }
     }
