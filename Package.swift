@@ -120,28 +120,60 @@ let package = Package(
             dependencies: ["ByteText", "CCompression", "DatabaseReader", "SystemSupport", system],
             path: "Sources/Store/LevelDBWriter"),
         .target(
+            name: "StoreModel", dependencies: ["CephCommon", "CephEncoding", nio, system],
+            path: "Sources/Store/StoreModel", swiftSettings: uncheckedExclusivity),
+        .target(
             name: "MonitorStore",
             dependencies: [
                 "ByteText", "CLevelDB", "CLevelDBFiles", "CLinux", "CRocksDB", "CRocksDBFiles",
                 "CWriteAheadLog", "CephCommon", "CephEncoding", "DatabaseReader", "LevelDBWriter",
-                "SystemSupport", nio, system,
+                "StoreModel", "SystemSupport", nio, system,
             ], path: "Sources/Store/MonitorStore", swiftSettings: uncheckedExclusivity),
         .target(
             name: "ClusterFounding",
-            dependencies: ["CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "MonitorStore"],
+            dependencies: ["CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "StoreModel"],
             path: "Sources/Store/ClusterFounding"),
         .target(
-            name: "StoreAnalysis",
+            name: "StoreContents",
+            dependencies: [
+                "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "CephTypes", "ClusterFounding",
+                "StoreModel", nio,
+            ], path: "Sources/Store/StoreContents"),
+        .target(
+            name: "StoreCheck",
+            dependencies: [
+                "ByteText", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "CephTypes",
+                "ClusterFounding", "DatabaseReader", "MonitorStore", "StoreContents", nio,
+            ], path: "Sources/Store/StoreCheck"),
+        .target(
+            name: "StoreEditing",
+            dependencies: [
+                "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "ClusterFounding",
+                "MonitorStore", "StoreContents", nio,
+            ], path: "Sources/Store/StoreEditing"),
+        .target(
+            name: "StoreHistory",
             dependencies: [
                 "ByteText", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephPlacement",
-                "CephTypes", "ClusterFounding", "DatabaseReader", "MonitorStore", "SystemSupport", nio,
-            ],
-            path: "Sources/Store/StoreAnalysis"),
+                "CephTypes", "StoreContents", "StoreModel", nio,
+            ], path: "Sources/Store/StoreHistory"),
+        .target(
+            name: "StoreBlame",
+            dependencies: [
+                "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "CephTypes", "StoreContents",
+                "StoreHistory", "StoreModel", nio,
+            ], path: "Sources/Store/StoreBlame"),
+        .target(
+            name: "StoreUndelete",
+            dependencies: [
+                "ByteText", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "CephTypes",
+                "StoreContents", "StoreHistory", "StoreModel", nio,
+            ], path: "Sources/Store/StoreUndelete"),
         .target(
             name: "ClusterArchive",
             dependencies: [
                 "ByteText", "CCompression", "COpenSSL", "CephAuth", "CephCluster", "CephCommon",
-                "CephEncoding", "CephTypes", "DatabaseReader", "MonitorStore", "StoreAnalysis",
+                "CephEncoding", "CephTypes", "DatabaseReader", "MonitorStore", "StoreCheck", "StoreHistory",
                 "SystemSupport", nio,
             ], path: "Sources/Store/ClusterArchive"),
         .target(
@@ -152,11 +184,15 @@ let package = Package(
             name: "CephAuth", dependencies: ["COpenSSL", "CephCluster", "CephEncoding", nio],
             path: "Sources/Ceph/CephAuth", swiftSettings: uncheckedExclusivity),
         .target(
+            name: "ConsensusTypes",
+            dependencies: ["CephCluster", "CephCommon", "CephEncoding", "StoreModel", nio],
+            path: "Sources/Monitor/ConsensusTypes"),
+        .target(
             name: "Consensus",
             dependencies: [
-                "CephCluster", "CephCommon", "CephEncoding", "CephMessages", "MonitorStore", deque, nio,
-            ],
-            path: "Sources/Monitor/Consensus", exclude: ["quorum.pml"]),
+                "CephCluster", "CephCommon", "CephEncoding", "CephMessages", "ConsensusTypes", "StoreModel",
+                deque, nio,
+            ], path: "Sources/Monitor/Consensus", exclude: ["quorum.pml"]),
         .target(
             name: "CephCommands",
             dependencies: ["ByteText", "CephCluster", "CephCommon", "CephEncoding", nio],
@@ -165,13 +201,14 @@ let package = Package(
             name: "MonitorServices",
             dependencies: [
                 "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
-                "CephPlacement", "CephTypes", "ClusterFounding", "Consensus", "MonitorStore", deque, nio,
+                "CephPlacement", "CephTypes", "ClusterFounding", "ConsensusTypes", "StoreModel", deque, nio,
             ], path: "Sources/Monitor/MonitorServices"),
         .target(
             name: "Monitor",
             dependencies: [
                 "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
-                "CephPlacement", "CephTypes", "Consensus", "MonitorServices", "MonitorStore", deque, nio,
+                "CephPlacement", "CephTypes", "Consensus", "ConsensusTypes", "MonitorServices", "StoreModel",
+                deque, nio,
             ], path: "Sources/Monitor/Monitor"),
         .target(
             name: "StatusPage",
@@ -188,37 +225,43 @@ let package = Package(
             name: "ClusterWatch",
             dependencies: [
                 "ByteText", "CTLS", "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement",
-                "ClusterArchive", "Monitor", "MonitorStore", "StatusPage", "StoreAnalysis", "SystemSupport",
-                "WebPort", nio, nioConcurrency, nioPosix,
+                "ClusterArchive", "Monitor", "MonitorStore", "StatusPage", "StoreContents", "StoreHistory",
+                "SystemSupport", "WebPort", nio, nioConcurrency, nioPosix,
             ], path: "Sources/Operations/ClusterWatch"),
         .target(
             name: "ClusterPlan",
             dependencies: [
                 "ByteText", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephPlacement",
-                "CephTypes", "Consensus", "Monitor", "MonitorServices", "MonitorStore", "StoreAnalysis",
-                "SystemSupport", nio,
+                "CephTypes", "ConsensusTypes", "Monitor", "MonitorServices", "StoreContents", "StoreHistory",
+                "StoreModel", "SystemSupport", nio,
             ], path: "Sources/Operations/ClusterPlan"),
         .target(
             name: "ClusterClient",
             dependencies: [
-                "ByteText", "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding",
-                "CephMessages", "CephPlacement", "ClusterArchive", "ClusterRecovery", "Consensus",
-                "DatabaseReader", "Messenger", "MonitorStore", "StoreAnalysis", "SystemSupport", nio,
+                "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
+                "CephPlacement", "ClusterArchive", "Messenger", "MonitorStore", "SystemSupport", nio,
                 nioPosix, system,
             ], path: "Sources/Operations/ClusterClient"),
+        .target(
+            name: "ClusterDoctor",
+            dependencies: [
+                "ByteText", "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephMessages",
+                "ClusterClient", "ClusterRecovery", "ConsensusTypes", "DatabaseReader", "Messenger",
+                "MonitorStore", "StoreCheck", "StoreContents", "StoreEditing", "SystemSupport", nio, nioPosix,
+            ], path: "Sources/Operations/ClusterDoctor"),
         .target(
             name: "ClusterReaders",
             dependencies: [
                 "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages", "CephPlacement",
                 "ClusterArchive", "ClusterClient", "ClusterPlan", "ClusterWatch", "Consensus", "Messenger",
-                "Monitor", "MonitorServices", "MonitorStore", "StoreAnalysis", "SystemSupport", nio, nioPosix,
+                "Monitor", "MonitorServices", "MonitorStore", "StoreHistory", "SystemSupport", nio, nioPosix,
             ], path: "Sources/Operations/ClusterReaders"),
         .target(
             name: "MonitorSimulation",
             dependencies: [
                 "ByteText", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
-                "CephPlacement", "Consensus", "Monitor", "MonitorServices", "MonitorStore", "SeededRandom",
-                heap, nio,
+                "CephPlacement", "Consensus", "ConsensusTypes", "Monitor", "MonitorServices", "SeededRandom",
+                "StoreModel", heap, nio,
             ], path: "Sources/Monitor/MonitorSimulation",
             resources: [.embedInCode("Resources/trace.html")],
             swiftSettings: optimizedInDebug),
@@ -230,31 +273,30 @@ let package = Package(
             ], path: "Sources/Ceph/Messenger", swiftSettings: uncheckedExclusivity),
         .target(
             name: "CephInstallation",
-            dependencies: ["ByteText", "CephEncoding", "MonitorServices", "SystemSupport", nioConcurrency],
+            dependencies: ["ByteText", "CephCommon", "CephEncoding", "SystemSupport", nioConcurrency],
             path: "Sources/Monitor/CephInstallation"),
         .target(
             name: "ClusterRecovery",
             dependencies: [
                 "ByteText", "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephInstallation",
-                "CephPlacement",
-                "ClusterArchive", "DatabaseReader", "Messenger", "Monitor", "MonitorStore", "StoreAnalysis",
-                "SystemSupport", nio, nioPosix,
+                "CephPlacement", "CephTypes", "ClusterArchive", "ClusterFounding", "DatabaseReader",
+                "Messenger", "Monitor", "MonitorStore", "StoreCheck", "StoreContents", "StoreEditing",
+                "StoreUndelete", "SystemSupport", nio, nioPosix,
             ], path: "Sources/Operations/ClusterRecovery"),
         .target(
             name: "StoreGrowth",
             dependencies: [
-                "ByteText", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "Consensus",
-                "Monitor", "MonitorServices", "MonitorStore", "StoreAnalysis", nio,
+                "ByteText", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "Monitor",
+                "MonitorServices", "MonitorStore", "StoreContents", "StoreModel", nio,
             ], path: "Sources/Operations/StoreGrowth"),
         .target(
             name: "MonitorDaemon",
             dependencies: [
                 "BuildIdentity", "ByteText", "CCompression", "CCrashReport", "CephAuth", "CephCluster",
                 "CephCommands", "CephCommon", "CephEncoding", "CephInstallation", "CephMessages",
-                "CephPlacement", "ClusterFounding", "Consensus", "DatabaseReader", "LevelDBWriter",
-                "Messenger", "Monitor", "MonitorServices", "MonitorStore", "StatusPage",
-                "StoreAnalysis", "SystemSupport", "WebPort", deque, heap, nio, nioConcurrency, nioPosix,
-                system,
+                "CephPlacement", "ClusterFounding", "Consensus", "ConsensusTypes", "DatabaseReader",
+                "Messenger", "Monitor", "MonitorServices", "MonitorStore", "StatusPage", "StoreCheck",
+                "SystemSupport", "WebPort", deque, heap, nio, nioConcurrency, nioPosix, system,
             ], path: "Sources/Monitor/MonitorDaemon"),
         .executableTarget(
             name: "swift-ceph-mon", dependencies: ["CTCMalloc", "MonitorDaemon", "SystemSupport"],
@@ -263,23 +305,19 @@ let package = Package(
             name: "monbench",
             dependencies: [
                 "BuildIdentity", "ByteText", "CTCMalloc", "CephCluster", "CephCommands", "CephCommon",
-                "CephEncoding", "CephMessages",
-                "CephPlacement", "Consensus", "DatabaseReader", "Messenger", "Monitor", "MonitorDaemon",
-                "MonitorServices", "MonitorStore", "SeededRandom", "SystemSupport", argumentParser, histogram,
-                nio, nioConcurrency, nioPosix,
-            ],
-            path: "Sources/Programs/monbench"),
+                "CephEncoding", "CephMessages", "CephPlacement", "ConsensusTypes", "DatabaseReader",
+                "Messenger", "Monitor", "MonitorDaemon", "MonitorServices", "MonitorStore", "SeededRandom",
+                "SystemSupport", argumentParser, histogram, nio, nioConcurrency, nioPosix,
+            ], path: "Sources/Programs/monbench"),
         .executableTarget(
             name: "monctl",
             dependencies: [
                 "BuildIdentity", "ByteText", "CLinux", "CephCluster", "CephCommands", "CephCommon",
-                "CephEncoding",
-                "CephMessages", "ClusterArchive", "ClusterClient", "ClusterPlan", "ClusterReaders",
-                "ClusterWatch", "Consensus", "Messenger", "Monitor", "MonitorDaemon", "MonitorServices",
-                "MonitorStore",
-                "StoreAnalysis", "SystemSupport", "WebPort", argumentParser, nio, nioPosix, system,
-            ],
-            path: "Sources/Programs/monctl"),
+                "CephEncoding", "CephMessages", "ClusterArchive", "ClusterClient", "ClusterDoctor",
+                "ClusterPlan", "ClusterReaders", "ClusterWatch", "Messenger", "Monitor", "MonitorDaemon",
+                "MonitorServices", "MonitorStore", "StoreHistory", "SystemSupport", "WebPort", argumentParser,
+                nio, nioPosix, system,
+            ], path: "Sources/Programs/monctl"),
         .executableTarget(
             name: "monsim",
             dependencies: [
@@ -290,14 +328,12 @@ let package = Package(
             name: "monstore-tool",
             dependencies: [
                 "BuildIdentity", "ByteText", "CLinux", "CephCluster", "CephCommands", "CephCommon",
-                "CephEncoding",
-                "CephPlacement", "CephTypes", "ClusterArchive", "ClusterFounding", "ClusterPlan",
-                "ClusterRecovery",
-                "ClusterWatch", "Consensus", "DatabaseReader", "Messenger", "Monitor", "MonitorServices",
-                "MonitorStore", "SeededRandom", "StatusPage", "StoreAnalysis", "StoreGrowth", "SystemSupport",
-                "WebPort", argumentParser, nio, system,
-            ],
-            path: "Sources/Programs/monstore-tool"),
+                "CephEncoding", "CephPlacement", "CephTypes", "ClusterArchive", "ClusterFounding",
+                "ClusterPlan", "ClusterRecovery", "ClusterWatch", "Consensus", "ConsensusTypes",
+                "DatabaseReader", "Messenger", "Monitor", "MonitorStore", "SeededRandom", "StatusPage",
+                "StoreBlame", "StoreCheck", "StoreContents", "StoreEditing", "StoreGrowth", "StoreHistory",
+                "StoreUndelete", "SystemSupport", "WebPort", argumentParser, nio, system,
+            ], path: "Sources/Programs/monstore-tool"),
         .target(name: "CountedMalloc", path: "tools/dev/counted-malloc"),
         .executableTarget(
             name: "monfuzz",
@@ -313,10 +349,10 @@ let package = Package(
             name: "mapbench",
             dependencies: [
                 "CTCMalloc", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
-                "CephPlacement", "ClusterArchive", "ClusterPlan", "Consensus", "Monitor", "MonitorHarness",
-                "MonitorServices", "MonitorStore", "SeededRandom", "TestClusters", argumentParser, nio,
-            ],
-            path: "tools/bench/mapbench"),
+                "CephPlacement", "ClusterArchive", "ClusterPlan", "Consensus", "ConsensusTypes", "Monitor",
+                "MonitorHarness", "MonitorServices", "MonitorStore", "SeededRandom", "TestClusters",
+                argumentParser, nio,
+            ], path: "tools/bench/mapbench"),
 
         .testTarget(name: "TidyTests", dependencies: ["TestSupport"], path: "Tests/Unit/TidyTests"),
         .target(name: "TestSupport", path: "Tests/Support/TestSupport"),
@@ -324,20 +360,20 @@ let package = Package(
             name: "TestClusters",
             dependencies: [
                 "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "CephPlacement", "Consensus",
-                "MonitorServices", "MonitorStore", "TestSupport", nio,
+                "ConsensusTypes", "MonitorServices", "MonitorStore", "TestSupport", nio,
             ], path: "Tests/Support/TestClusters"),
         .target(
             name: "MonitorHarness",
             dependencies: [
                 "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages", "CephPlacement",
-                "CephTypes", "Consensus", "DatabaseReader", "Monitor", "MonitorServices", "MonitorStore",
-                "SeededRandom", "StoreAnalysis", "SystemSupport", "TestClusters", nio,
+                "CephTypes", "Consensus", "ConsensusTypes", "DatabaseReader", "Monitor", "MonitorServices",
+                "MonitorStore", "SeededRandom", "StoreCheck", "SystemSupport", "TestClusters", nio,
             ], path: "Tests/Support/MonitorHarness"),
         .target(
             name: "DamagedStores",
             dependencies: [
                 "CRocksDB", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "MonitorStore",
-                "StoreAnalysis", "TestSupport", nio,
+                "StoreCheck", "TestSupport", nio,
             ], path: "Tests/Support/DamagedStores"),
         .testTarget(
             name: "ByteTextTests", dependencies: ["ByteText", "SeededRandom", "TestSupport"],
@@ -357,9 +393,8 @@ let package = Package(
             path: "Tests/Unit/CephTypesTests"),
         .testTarget(
             name: "DatabaseReaderTests",
-            dependencies: [
-                "DatabaseReader", "CCRC32C", "CLevelDB", "CRocksDB", "SeededRandom", "TestSupport",
-            ], path: "Tests/Unit/DatabaseReaderTests"),
+            dependencies: ["CLevelDB", "CRocksDB", "DatabaseReader", "SeededRandom", "TestSupport"],
+            path: "Tests/Unit/DatabaseReaderTests"),
         .testTarget(
             name: "MonitorStoreTests",
             dependencies: [
@@ -367,12 +402,26 @@ let package = Package(
                 "SeededRandom", "SystemSupport", "TestSupport", nio,
             ], path: "Tests/Unit/MonitorStoreTests"),
         .testTarget(
-            name: "StoreAnalysisTests",
+            name: "ClusterFoundingTests", dependencies: ["CephCluster", "CephEncoding", "ClusterFounding"],
+            path: "Tests/Unit/ClusterFoundingTests"),
+        .testTarget(
+            name: "StoreCheckTests",
             dependencies: [
-                "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "ClusterFounding",
-                "DamagedStores", "MonitorStore",
-                "SeededRandom", "StoreAnalysis", "TestSupport", nio,
-            ], path: "Tests/Unit/StoreAnalysisTests"),
+                "CephCluster", "CephCommon", "CephEncoding", "DamagedStores", "MonitorStore", "SeededRandom",
+                "StoreContents", "TestSupport", nio,
+            ], path: "Tests/Unit/StoreCheckTests"),
+        .testTarget(
+            name: "StoreHistoryTests",
+            dependencies: [
+                "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "MonitorStore", "SeededRandom",
+                "StoreBlame", "StoreContents", "StoreHistory", "TestSupport", nio,
+            ], path: "Tests/Unit/StoreHistoryTests"),
+        .testTarget(
+            name: "StoreUndeleteTests",
+            dependencies: [
+                "CephCluster", "CephEncoding", "CephPlacement", "MonitorStore", "StoreContents",
+                "StoreUndelete", "TestSupport", nio,
+            ], path: "Tests/Unit/StoreUndeleteTests"),
         .testTarget(
             name: "StoreGrowthTests",
             dependencies: [
@@ -385,17 +434,17 @@ let package = Package(
         .testTarget(
             name: "ClusterRecoveryTests",
             dependencies: [
-                "CLevelDB", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
-                "CephPlacement", "ClusterRecovery", "Consensus", "Monitor", "MonitorHarness",
-                "MonitorServices", "MonitorStore", "SeededRandom", "StoreAnalysis", "TestClusters",
-                "TestSupport",
-            ],
-            path: "Tests/Unit/ClusterRecoveryTests"),
+                "CLevelDB", "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding",
+                "CephMessages", "CephPlacement", "ClusterRecovery", "Consensus", "ConsensusTypes",
+                "DamagedStores", "Monitor", "MonitorHarness", "MonitorServices", "MonitorStore",
+                "SeededRandom", "StoreCheck", "StoreContents", "StoreEditing", "StoreUndelete",
+                "TestClusters", "TestSupport", nio,
+            ], path: "Tests/Unit/ClusterRecoveryTests"),
         .testTarget(
             name: "ClusterArchiveTests",
             dependencies: [
-                "ClusterArchive", "StoreAnalysis", "MonitorStore", "CephTypes", "CephEncoding",
-                "SeededRandom", "TestSupport", nio,
+                "CephEncoding", "CephTypes", "ClusterArchive", "MonitorStore", "SeededRandom", "TestSupport",
+                nio,
             ], path: "Tests/Unit/ClusterArchiveTests"),
         .testTarget(
             name: "LevelDBWriterTests",
@@ -406,9 +455,9 @@ let package = Package(
         .testTarget(
             name: "MonstoreToolTests",
             dependencies: [
-                "CRocksDB", "CephCluster", "CephEncoding", "CephPlacement", "DamagedStores", "DatabaseReader",
-                "MonitorStore", "SeededRandom",
-                "StoreAnalysis", "SystemSupport", "TestSupport", "monstore-tool", nio,
+                "CRocksDB", "CephCluster", "CephEncoding", "CephPlacement", "ClusterArchive", "DamagedStores",
+                "DatabaseReader", "MonitorStore", "SeededRandom", "SystemSupport", "TestSupport",
+                "monstore-tool", nio,
             ], path: "Tests/Integration/MonstoreToolTests"),
         .testTarget(
             name: "CephMessagesTests",
@@ -424,22 +473,23 @@ let package = Package(
         .testTarget(
             name: "ConsensusTests",
             dependencies: [
-                "CephCluster", "CephCommon", "CephEncoding", "CephMessages", "Consensus", "MonitorStore", nio,
-            ],
-            path: "Tests/Unit/ConsensusTests"),
+                "CephCluster", "CephCommon", "CephEncoding", "CephMessages", "Consensus", "ConsensusTypes",
+                "StoreModel", nio,
+            ], path: "Tests/Unit/ConsensusTests"),
         .testTarget(
             name: "MonitorServicesTests",
             dependencies: [
                 "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages", "CephPlacement",
-                "Consensus", "MonitorServices", "MonitorStore", "SeededRandom", "TestClusters", "TestSupport",
-                nio,
+                "Consensus", "ConsensusTypes", "MonitorServices", "MonitorStore", "SeededRandom",
+                "TestClusters", "TestSupport", nio,
             ], path: "Tests/Unit/MonitorServicesTests"),
         .testTarget(
             name: "MonitorTests",
             dependencies: [
                 "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
-                "CephPlacement", "CephTypes", "Consensus", "Monitor", "MonitorHarness", "MonitorServices",
-                "MonitorStore", "SeededRandom", "StoreAnalysis", "TestClusters", "TestSupport", nio,
+                "CephPlacement", "CephTypes", "ClusterRecovery", "Consensus", "ConsensusTypes", "Monitor",
+                "MonitorHarness", "MonitorServices", "MonitorStore", "SeededRandom", "StoreBlame",
+                "StoreCheck", "StoreHistory", "TestClusters", "TestSupport", nio,
             ], path: "Tests/Unit/MonitorTests"),
         .testTarget(
             name: "MonitorSimulationTests",
@@ -459,38 +509,38 @@ let package = Package(
             name: "MonitorDaemonTests",
             dependencies: [
                 "CCompression", "CephCluster", "CephCommands", "CephEncoding", "CephInstallation",
-                "CephMessages", "Consensus",
-                "DatabaseReader", "Messenger", "Monitor", "MonitorDaemon", "MonitorServices", "MonitorStore",
-                "StoreAnalysis", "SystemSupport", "TestSupport", "WebPort", nio, nioConcurrency, nioEmbedded,
-                nioPosix,
+                "CephMessages", "Consensus", "ConsensusTypes", "DatabaseReader", "Messenger", "Monitor",
+                "MonitorDaemon", "MonitorServices", "MonitorStore", "StoreCheck", "SystemSupport",
+                "TestSupport", "WebPort", nio, nioConcurrency, nioEmbedded, nioPosix,
             ], path: "Tests/Unit/MonitorDaemonTests"),
         .testTarget(
             name: "ClusterWatchTests",
             dependencies: [
                 "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "ClusterArchive", "ClusterWatch",
-                "Monitor", "MonitorHarness", "MonitorStore", "StatusPage", "StoreAnalysis", "TestClusters",
-                "TestSupport", "WebPort", nio, nioConcurrency, nioPosix,
+                "Monitor", "MonitorHarness", "MonitorStore", "StatusPage", "StoreBlame", "StoreHistory",
+                "TestClusters", "TestSupport", "WebPort", nio, nioConcurrency, nioPosix,
             ], path: "Tests/Unit/ClusterWatchTests"),
         .testTarget(
             name: "ClusterPlanTests",
             dependencies: [
                 "CephCluster", "CephCommands", "CephEncoding", "CephPlacement", "ClusterPlan", "Monitor",
-                "MonitorServices", "MonitorStore", "SeededRandom", "StoreAnalysis", "TestSupport", nio,
-            ],
-            path: "Tests/Unit/ClusterPlanTests"),
+                "MonitorServices", "MonitorStore", "SeededRandom", "StoreContents", "StoreHistory",
+                "StoreUndelete", "TestSupport", nio,
+            ], path: "Tests/Unit/ClusterPlanTests"),
+        .testTarget(
+            name: "ClusterDoctorTests",
+            dependencies: ["CephCluster", "CephEncoding", "ClusterDoctor", "Messenger", "TestSupport"],
+            path: "Tests/Unit/ClusterDoctorTests"),
         .testTarget(
             name: "ClusterClientTests",
-            dependencies: [
-                "CephCluster", "CephCommands", "CephEncoding", "CephPlacement", "ClusterClient", "Messenger",
-                "TestSupport",
-            ],
+            dependencies: ["CephCluster", "CephCommands", "CephEncoding", "CephPlacement", "ClusterClient"],
             path: "Tests/Unit/ClusterClientTests"),
         .testTarget(
             name: "DocumentationTests",
             dependencies: [
                 "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "CephTypes", "DatabaseReader",
-                "LevelDBWriter", "MonitorStore", "StoreAnalysis", "TestSupport", "monbench", "monctl",
-                "monfuzz", "monsim", "monstore-tool", "swift-ceph-mon", nio,
+                "LevelDBWriter", "MonitorStore", "StoreContents", "StoreEditing", "TestSupport", "monbench",
+                "monctl", "monfuzz", "monsim", "monstore-tool", "swift-ceph-mon", nio,
             ], path: "Tests/Integration/DocumentationTests"),
         .testTarget(
             name: "ReplacementTests", dependencies: ["TestSupport"],

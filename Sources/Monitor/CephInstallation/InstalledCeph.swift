@@ -1,6 +1,6 @@
 import ByteText
+import CephCommon
 import CephEncoding
-import MonitorServices
 import NIOConcurrencyHelpers
 import SystemSupport
 

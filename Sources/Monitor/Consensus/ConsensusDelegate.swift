@@ -1,8 +1,9 @@
 import CephCluster
 import CephEncoding
 import CephMessages
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// The state machine that a ``QuorumMember`` replicates. In the daemon this is the monitor with its services.
 package protocol ConsensusDelegate: AnyObject {
@@ -62,14 +63,4 @@ package enum RefreshResult {
     case mustBootstrap
     /// A value was unreadable, and the monitor has shut down.
     case failed
-}
-
-/// The phases that run after a turn's requests, in this order.
-package enum TurnPhase: Int, CaseIterable {
-    /// Services encode their pending states; Paxos opens a round.
-    case encode, propose
-    /// A peon handles the leader's messages that it held during a write.
-    case follow
-    /// Updates are sent to subscribers.
-    case publish
 }

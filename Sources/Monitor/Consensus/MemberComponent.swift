@@ -1,7 +1,8 @@
 import CephCluster
 import CephEncoding
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// A part of a ``QuorumMember`` with one job. It refers to the member without owning it, and so captures `member` in
 /// every callback that it passes to the environment.

@@ -1,3 +1,5 @@
+import ConsensusTypes
+
 /// A timer that runs its action as a turn of its own, and can be restarted or cancelled.
 package final class OneShotTimer {
     private unowned let member: QuorumMember

@@ -1,5 +1,6 @@
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 
 /// The authenticated monitor that has sent a message. It need not be in the monmap.
 package struct MonitorPeer {

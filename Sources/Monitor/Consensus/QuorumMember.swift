@@ -2,8 +2,9 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// One monitor's part in the quorum: probing, store syncs, elections, Paxos, leases and scrubs. It does no I/O, and
 /// knows the rest of the monitor only as a ``ConsensusDelegate``.

@@ -1,4 +1,5 @@
 import Consensus
+import ConsensusTypes
 
 extension Monitor {
     /// Returns a prefix with the monitor's name, rank and state, such as `mon.a@0(leader) e3 `.

@@ -1,10 +1,12 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
 import Consensus
+import ConsensusTypes
 import MonitorServices
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// One monitor as a state machine (src/mon/Monitor.h). It does no I/O: everything comes in as a message, a
 /// timer or the completion of a write, and goes out through its ``Environment``. Each such input is one turn:

@@ -3,6 +3,7 @@ import CephAuth
 import CephCluster
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import Messenger
 import Monitor
 import MonitorServices

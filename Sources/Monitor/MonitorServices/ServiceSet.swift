@@ -1,8 +1,8 @@
 import CephCommon
 import CephPlacement
-import Consensus
+import ConsensusTypes
 import DequeModule
-import MonitorStore
+import StoreModel
 
 /// Creates the services, connects each to its dependencies, and lets them read the store and each commit.
 ///

@@ -1,6 +1,7 @@
 import CephCommands
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import Monitor
 import MonitorServices
 

@@ -2,8 +2,8 @@ import CephCommon
 import CephEncoding
 import CephMessages
 import Monitor
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// The properties that must hold in every run.
 package enum Invariant: String, Sendable {

@@ -2,8 +2,8 @@ import CephCommands
 import CephEncoding
 import Monitor
 import MonitorServices
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// A service that exists only in simulations: registers that clients read and write. Every write has a unique
 /// text, and each version lists its writes, so that the invariant checker can verify what a client saw.

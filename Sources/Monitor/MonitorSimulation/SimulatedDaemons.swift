@@ -2,6 +2,7 @@ import CephCluster
 import CephEncoding
 import CephMessages
 import Consensus
+import ConsensusTypes
 import Monitor
 
 /// Two managers and two MDS daemons that send beacons. The first of each dies, and the monitors must drop it in time.

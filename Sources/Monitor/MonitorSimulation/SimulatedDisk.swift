@@ -1,6 +1,6 @@
 import CephEncoding
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// A store that tracks which transactions a power loss could undo: those after the last synced one, newest
 /// first, each atomically. A loss in any other order is a ``StoreCorruption``.

@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import Monitor
 
 /// One host: its disk, its clocks, and the process that runs on it, if one does.

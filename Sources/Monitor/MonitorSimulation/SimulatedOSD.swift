@@ -2,6 +2,7 @@ import CephEncoding
 import CephMessages
 import CephPlacement
 import Consensus
+import ConsensusTypes
 import Monitor
 import NIOCore
 

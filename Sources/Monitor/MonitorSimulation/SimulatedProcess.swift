@@ -2,10 +2,11 @@ import CephCluster
 import CephEncoding
 import CephMessages
 import Consensus
+import ConsensusTypes
 import Monitor
-import MonitorStore
 import NIOCore
 import SeededRandom
+import StoreModel
 
 /// A monitor's process, which provides the simulated environment.
 final class SimulatedProcess: Environment {

@@ -1,7 +1,7 @@
 import CephCluster
 import Monitor
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// The kinds of store corruption. Checksums reveal each of them, so a read fails and never returns wrong
 /// bytes.

@@ -3,6 +3,7 @@ import CephCommands
 import CephEncoding
 import CephMessages
 import Consensus
+import ConsensusTypes
 import Monitor
 import MonitorServices
 import SeededRandom

@@ -2,6 +2,7 @@ import CephCluster
 import CephCommands
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import Monitor
 import MonitorServices
 import SeededRandom

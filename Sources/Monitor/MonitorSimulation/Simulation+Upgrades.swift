@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import Monitor
 import SeededRandom
 

@@ -5,9 +5,9 @@ import CephMessages
 import Consensus
 import Monitor
 import MonitorServices
-import MonitorStore
 import NIOCore
 import SeededRandom
+import StoreModel
 
 /// A cluster of monitors in virtual time, with clients, injected faults and an invariant checker.
 package final class Simulation {

@@ -7,5 +7,5 @@ package struct ClientError: Error, CustomStringConvertible {
 package struct InvalidRequest: Error, CustomStringConvertible {
     package let description: String
 
-    init(_ description: String) { self.description = description }
+    package init(_ description: String) { self.description = description }
 }

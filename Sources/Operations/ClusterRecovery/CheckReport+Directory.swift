@@ -1,6 +1,6 @@
 import Monitor
 import MonitorStore
-import StoreAnalysis
+import StoreCheck
 
 extension CheckReport {
     /// Checks the store in a data directory, as `monstore-tool check` does.

@@ -3,7 +3,7 @@ import CephEncoding
 import ClusterArchive
 import Glibc
 import MonitorStore
-import StoreAnalysis
+import StoreContents
 import SystemSupport
 
 /// Recovers a cluster that has lost all its monitors, by giving one monitor on this host a new store.

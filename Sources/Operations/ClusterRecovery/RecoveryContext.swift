@@ -1,6 +1,5 @@
 import ClusterArchive
 import MonitorStore
-import StoreAnalysis
 
 /// The settings and callbacks that the program provides to every recovery step.
 package struct RecoveryContext {

@@ -3,7 +3,6 @@ import CephEncoding
 import CephInstallation
 import FoundationEssentials
 import NIOCore
-import StoreAnalysis
 import SystemSupport
 
 /// The contents of a new store, chosen from all sources, and the keys for its data directory.

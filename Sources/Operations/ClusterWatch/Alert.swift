@@ -2,7 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephPlacement
-import StoreAnalysis
+import StoreHistory
 
 /// A harmful change or condition in a cluster.
 struct Alert: Codable, Equatable, Sendable {

@@ -5,7 +5,6 @@ import MonitorStore
 import NIOConcurrencyHelpers
 import NIOCore
 import StatusPage
-import StoreAnalysis
 import SystemSupport
 
 /// Evaluates the alert rules after every commit of a followed cluster, and saves the alert state.

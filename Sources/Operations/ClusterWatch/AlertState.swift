@@ -1,6 +1,6 @@
 import CephEncoding
 import StatusPage
-import StoreAnalysis
+import StoreHistory
 
 /// The active alerts, and the notifications that have not reached the webhook yet. This state is saved in the
 /// archive directory, so that a restart neither repeats nor loses an alert.

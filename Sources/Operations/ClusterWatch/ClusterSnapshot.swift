@@ -5,7 +5,8 @@ import CephPlacement
 import Monitor
 import MonitorStore
 import NIOCore
-import StoreAnalysis
+import StoreContents
+import StoreHistory
 
 /// The state that the alert rules read: a cluster's maps, keys and health after a commit.
 struct ClusterSnapshot: Sendable {

@@ -4,7 +4,6 @@ import Monitor
 import MonitorStore
 import NIOCore
 import StatusPage
-import StoreAnalysis
 
 /// Renders the cluster as it was at any time in an archive. It blocks on file reads, so it needs its own
 /// thread.

@@ -2,7 +2,7 @@ import CephCommon
 import CephEncoding
 import ClusterArchive
 import StatusPage
-import StoreAnalysis
+import StoreHistory
 
 /// The events, health and gaps that the timeline page shows.
 struct Timeline: Sendable {

@@ -1,7 +1,7 @@
 import CephCommon
 import CephEncoding
 import StatusPage
-import StoreAnalysis
+import StoreHistory
 
 /// An event on the timeline. It contains no client names, options or keys, because the page needs no
 /// authentication.

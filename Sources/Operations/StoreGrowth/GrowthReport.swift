@@ -1,7 +1,7 @@
 import CephCommon
 import Monitor
 import MonitorServices
-import MonitorStore
+import StoreModel
 
 /// Explains the size of a store: what holds the oldest version of each service, and why the store is larger than a healthy one.
 ///

@@ -2,9 +2,9 @@ import ByteText
 import CephCluster
 import CephCommon
 import CephEncoding
-import MonitorStore
 import NIOCore
-import StoreAnalysis
+import StoreContents
+import StoreModel
 
 /// Finds the sender whose entries make the cluster log large.
 struct LogFlood {

@@ -3,8 +3,7 @@ import CephEncoding
 import CephPlacement
 import Monitor
 import MonitorServices
-import MonitorStore
-import StoreAnalysis
+import StoreModel
 
 /// The reasons why the monitors have kept osdmaps that a clean cluster would have trimmed.
 ///

@@ -1,8 +1,8 @@
 import ByteText
 import CephCommon
 import CephEncoding
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// The values in the Paxos log, by their owners. Monitors keep the last 500 to 750 versions regardless of their size.
 struct PaxosLogContents {

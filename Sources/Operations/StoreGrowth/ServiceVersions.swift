@@ -1,6 +1,5 @@
 import CephCluster
 import CephCommon
-import Consensus
 import MonitorServices
 
 /// The stored versions of one service or of Paxos, and what keeps the oldest of them.

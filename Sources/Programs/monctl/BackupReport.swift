@@ -2,7 +2,6 @@ import ByteText
 import CephCommon
 import CephEncoding
 import ClusterArchive
-import StoreAnalysis
 
 /// The result of a successful `monctl backup`.
 struct BackupReport {

@@ -1,7 +1,7 @@
 import ArgumentParser
 import CephCommon
 import CephEncoding
-import ClusterClient
+import ClusterDoctor
 import Messenger
 import MonitorDaemon
 import NIOCore

@@ -2,7 +2,6 @@ import ArgumentParser
 import CLinux
 import CephEncoding
 import ClusterArchive
-import ClusterClient
 import ClusterReaders
 import ClusterWatch
 import FoundationEssentials

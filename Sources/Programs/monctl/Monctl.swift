@@ -2,7 +2,9 @@ import ArgumentParser
 import BuildIdentity
 import CLinux
 import CephCommands
+import CephCommon
 import ClusterClient
+import ClusterDoctor
 import Glibc
 import Monitor
 import MonitorServices
@@ -114,5 +116,7 @@ extension DeferredStop: StopDeferral {
 
 extension ClientCallbacks {
     /// Prints messages on stderr, and defers stop signals during a full copy.
-    static let standard = ClientCallbacks(report: { Terminal.note($0) }, deferStop: { DeferredStop() })
+    static let standard = ClientCallbacks(
+        report: { Terminal.note($0) }, deferStop: { DeferredStop() },
+        diagnose: { await MonitorDiagnosis(HostFacts($0), isThorough: false).summary })
 }

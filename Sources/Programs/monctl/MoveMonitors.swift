@@ -1,7 +1,7 @@
 import ArgumentParser
 import ClusterClient
 import Monitor
-import StoreAnalysis
+import StoreHistory
 import SystemSupport
 
 /// `monctl move-monitors`

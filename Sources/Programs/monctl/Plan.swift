@@ -1,5 +1,4 @@
 import ArgumentParser
-import ClusterClient
 import ClusterPlan
 import ClusterReaders
 import SystemSupport

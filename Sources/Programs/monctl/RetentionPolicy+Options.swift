@@ -1,6 +1,6 @@
 import ArgumentParser
 import ClusterArchive
-import StoreAnalysis
+import StoreHistory
 
 extension RetentionPolicy {
     /// The policy from the values of `--keep`, `--keep-hourly` and `--keep-daily`.

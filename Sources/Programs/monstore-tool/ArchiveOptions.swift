@@ -6,7 +6,7 @@ import ClusterWatch
 import Consensus
 import FoundationEssentials
 import MonitorStore
-import StoreAnalysis
+import StoreHistory
 import SystemSupport
 
 /// Opens archives according to the global options `--at` and `--archive-key`.

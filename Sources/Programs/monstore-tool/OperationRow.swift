@@ -2,7 +2,7 @@ import CephCommon
 import CephEncoding
 import CephTypes
 import MonitorStore
-import StoreAnalysis
+import StoreHistory
 
 /// One operation of a Paxos version, without its value.
 struct OperationRow {

@@ -1,6 +1,6 @@
 import CephEncoding
 import ClusterArchive
-import StoreAnalysis
+import StoreHistory
 import SystemSupport
 
 /// Opens backups according to the global options `--at` and `--archive-key`.

@@ -6,7 +6,7 @@ import ClusterRecovery
 import DatabaseReader
 import FoundationEssentials
 import MonitorStore
-import StoreAnalysis
+import StoreContents
 import SystemSupport
 
 /// The store that a command works on.

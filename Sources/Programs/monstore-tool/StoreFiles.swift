@@ -1,7 +1,6 @@
 import CephCommon
 import DatabaseReader
 import MonitorStore
-import StoreAnalysis
 
 /// The files of a store on disk: a database directory or a backup.
 struct StoreFiles {

@@ -1,5 +1,5 @@
 import MonitorStore
-import StoreAnalysis
+import StoreCheck
 
 /// A command that writes a store or a copy of it.
 protocol StoreWritingCommand {

@@ -7,12 +7,13 @@ import CephPlacement
 import ClusterArchive
 import ClusterPlan
 import ClusterRecovery
-import Consensus
+import ConsensusTypes
 import FoundationEssentials
 import Glibc
 import Monitor
 import MonitorStore
-import StoreAnalysis
+import StoreEditing
+import StoreUndelete
 import SystemSupport
 
 /// Exits after a failure, with one line on stderr and a sysexits.h status for the kind of failure.

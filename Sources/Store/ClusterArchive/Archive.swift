@@ -2,7 +2,6 @@ import ByteText
 import CephEncoding
 import MonitorStore
 import NIOCore
-import StoreAnalysis
 import SystemSupport
 
 /// A directory of segments, which hold every state of a cluster's monitors since `monctl follow` started.

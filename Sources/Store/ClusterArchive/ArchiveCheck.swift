@@ -1,6 +1,6 @@
 import CephEncoding
 import MonitorStore
-import StoreAnalysis
+import StoreCheck
 
 extension Archive {
     /// Verifies every frame of every file, and names the times for which states cannot be read.

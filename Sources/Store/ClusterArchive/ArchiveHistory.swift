@@ -1,7 +1,7 @@
 import CephCommon
 import CephEncoding
 import MonitorStore
-import StoreAnalysis
+import StoreHistory
 
 /// The events of a cluster since its archive began, oldest first.
 package struct ArchiveHistory {

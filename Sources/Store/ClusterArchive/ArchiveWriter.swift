@@ -1,7 +1,6 @@
 import CephEncoding
 import MonitorStore
 import NIOCore
-import StoreAnalysis
 import SystemSupport
 
 /// Appends to an archive. A lock on the directory excludes other writers.

@@ -1,7 +1,6 @@
 import CephEncoding
 import MonitorStore
 import NIOCore
-import StoreAnalysis
 
 /// A record's entry in the index of its frame. The index is enough to find any key's value at any time.
 package struct RecordIndexEntry: Equatable, Sendable {

@@ -1,7 +1,7 @@
 import CephEncoding
 import MonitorStore
 import NIOCore
-import StoreAnalysis
+import StoreCheck
 
 /// The cluster's store as it was at some time. Values are read from the archive on demand.
 package final class ArchivedStore {
@@ -33,10 +33,10 @@ package final class ArchivedStore {
 
     /// The store without the keys whose values are in corrupt parts, and the ranges of those keys.
     /// - Parameter corrupt: the reason for each such part, by its index.
-    func leavingOut(_ corrupt: [Int: String]) -> (store: ArchivedStore, gaps: [StoreSource.Gap]) {
+    func leavingOut(_ corrupt: [Int: String]) -> (store: ArchivedStore, gaps: [StoreGap]) {
         guard !corrupt.isEmpty else { return (self, []) }
         var locations: [[UInt8]: Location] = [:]
-        var gaps: [StoreSource.Gap] = []
+        var gaps: [StoreGap] = []
         var lastIntact: StoreKey?
         var openReason: String?
         for (combined, location) in entries {

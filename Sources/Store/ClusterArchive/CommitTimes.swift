@@ -3,7 +3,7 @@ import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
-import StoreAnalysis
+import StoreHistory
 
 /// Dates commits by the cluster's clock.
 ///

@@ -3,7 +3,6 @@ import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
-import StoreAnalysis
 
 /// Turns a full copy of a store into frames, for a segment or a snapshot.
 final class CopyWriter {

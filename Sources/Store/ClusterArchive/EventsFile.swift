@@ -1,6 +1,6 @@
 import MonitorStore
 import NIOCore
-import StoreAnalysis
+import StoreHistory
 
 /// The events of a segment, which outlive its states. The file is compressed text with one line per event, so
 /// `zstd -dc < FILE | grep …` can search it.

@@ -1,6 +1,5 @@
 import CephEncoding
 import MonitorStore
-import StoreAnalysis
 
 /// Merges consecutive commits into their net effect.
 enum MergedCommits {

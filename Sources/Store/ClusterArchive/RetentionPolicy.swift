@@ -1,6 +1,5 @@
 import CephEncoding
 import MonitorStore
-import StoreAnalysis
 import SystemSupport
 
 /// The ages, in seconds, up to which an archive keeps states, or a backup its snapshots. Events are kept forever.

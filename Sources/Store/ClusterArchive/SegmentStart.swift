@@ -3,7 +3,7 @@ import CephEncoding
 import CephTypes
 import MonitorStore
 import NIOCore
-import StoreAnalysis
+import StoreHistory
 
 /// How the full copy of a segment relates to the history before it.
 ///

@@ -1,7 +1,6 @@
 import CephEncoding
 import CephTypes
 import MonitorStore
-import StoreAnalysis
 
 extension Segment {
     /// The store after the last commit that `isWanted` accepts. All later commits must be rejected, and all

@@ -1,5 +1,5 @@
 import CephEncoding
-import StoreAnalysis
+import StoreHistory
 
 /// A time in which nothing shows that the monitors had a quorum.
 ///

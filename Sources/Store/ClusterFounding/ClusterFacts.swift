@@ -2,7 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephPlacement
-import MonitorStore
+import StoreModel
 
 /// The facts about a cluster that decide the release and the ciphers of its first monmap.
 package struct ClusterFacts {

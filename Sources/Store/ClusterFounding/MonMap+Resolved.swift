@@ -1,7 +1,7 @@
 import CephCluster
 import CephCommon
 import CephEncoding
-import MonitorStore
+import StoreModel
 
 extension MonMap {
     /// This map of a store, with the release and the ciphers at which a monitor runs. Ceph's `rebuild` and `--mkfs` leave the

@@ -1,3 +1,5 @@
+import StoreModel
+
 /// A cursor of LevelDB that ends before a key, and survives an unreadable block beyond that key.
 ///
 /// LevelDB has no such limit. It searches on for the next live key, skips an unreadable block on its way, and does not

@@ -8,7 +8,8 @@ import Foundation
 import LevelDBWriter
 import MonitorStore
 import NIOCore
-import StoreAnalysis
+import StoreContents
+import StoreEditing
 import TestSupport
 import Testing
 

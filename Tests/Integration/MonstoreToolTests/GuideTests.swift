@@ -1,8 +1,8 @@
 import CephEncoding
+import ClusterArchive
 import Foundation
 import MonitorStore
 import NIOCore
-import StoreAnalysis
 import TestSupport
 import Testing
 

@@ -2,7 +2,7 @@ import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
-import StoreAnalysis
+import StoreCheck
 import TestSupport
 
 /// A store of `Tests/Fixtures/stores`, written by the monitor of a release.

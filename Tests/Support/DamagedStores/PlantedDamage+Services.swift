@@ -3,7 +3,6 @@ import CephEncoding
 import CephPlacement
 import MonitorStore
 import NIOCore
-import StoreAnalysis
 
 extension PlantedDamage {
     static func services(_ store: SmallStore) -> [PlantedDamage] {

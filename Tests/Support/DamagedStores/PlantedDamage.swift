@@ -2,7 +2,7 @@ import CephCluster
 import CephEncoding
 import MonitorStore
 import NIOCore
-import StoreAnalysis
+import StoreCheck
 
 /// One kind of corruption: how to inject it, how the store check reports it, and the expected result of a
 /// repair.

@@ -2,10 +2,11 @@ import CephCluster
 import CephEncoding
 import CephMessages
 import Consensus
+import ConsensusTypes
 import Monitor
 import MonitorStore
 import NIOCore
-import StoreAnalysis
+import StoreCheck
 import TestClusters
 
 /// Runs hostile requests against one in-process monitor. It then checks that the monitor still serves other clients,

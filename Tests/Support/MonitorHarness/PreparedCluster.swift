@@ -2,6 +2,7 @@ import CephCommands
 import CephEncoding
 import CephMessages
 import Consensus
+import ConsensusTypes
 import Monitor
 import MonitorStore
 import NIOCore

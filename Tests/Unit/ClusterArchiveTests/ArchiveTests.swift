@@ -3,7 +3,6 @@ import Foundation
 import MonitorStore
 import NIOCore
 import SeededRandom
-import StoreAnalysis
 import Testing
 
 @testable import ClusterArchive

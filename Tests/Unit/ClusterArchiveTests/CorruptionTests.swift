@@ -2,7 +2,6 @@ import CephEncoding
 import Foundation
 import MonitorStore
 import SeededRandom
-import StoreAnalysis
 import TestSupport
 import Testing
 

@@ -1,7 +1,6 @@
 import CephEncoding
 import MonitorStore
 import NIOCore
-import StoreAnalysis
 import Testing
 
 @testable import ClusterArchive

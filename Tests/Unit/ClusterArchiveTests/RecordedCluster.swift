@@ -3,7 +3,6 @@ import Foundation
 import MonitorStore
 import NIOCore
 import SeededRandom
-import StoreAnalysis
 
 @testable import ClusterArchive
 

@@ -1,7 +1,6 @@
 import CephEncoding
 import Foundation
 import MonitorStore
-import StoreAnalysis
 import TestSupport
 import Testing
 

@@ -5,7 +5,9 @@ import Monitor
 import MonitorStore
 import NIOCore
 import SeededRandom
-import StoreAnalysis
+import StoreContents
+import StoreHistory
+import StoreUndelete
 import TestSupport
 import Testing
 

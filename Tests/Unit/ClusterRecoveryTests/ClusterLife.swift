@@ -3,13 +3,15 @@ import CephCommands
 import CephCommon
 import CephEncoding
 import CephMessages
+import ClusterRecovery
 import Consensus
+import ConsensusTypes
 import Monitor
 import MonitorHarness
 import MonitorServices
 import MonitorStore
 import SeededRandom
-import StoreAnalysis
+import StoreEditing
 import TestClusters
 import Testing
 

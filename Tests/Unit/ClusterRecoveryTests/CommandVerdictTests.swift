@@ -5,7 +5,8 @@ import SeededRandom
 import TestSupport
 import Testing
 
-@testable import StoreAnalysis
+@testable import ClusterRecovery
+@testable import StoreContents
 
 /// Runs the commands on the damaged leftovers of one or two clusters, and judges them by `check` and by the truth.
 @Suite(.tier(.slow)) struct CommandVerdictTests {

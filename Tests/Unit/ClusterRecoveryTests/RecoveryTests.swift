@@ -3,7 +3,7 @@ import CephEncoding
 import CephPlacement
 import Foundation
 import MonitorStore
-import StoreAnalysis
+import StoreEditing
 import TestSupport
 import Testing
 

@@ -6,7 +6,8 @@ import MonitorStore
 import TestSupport
 import Testing
 
-@testable import StoreAnalysis
+@testable import ClusterRecovery
+@testable import StoreCheck
 
 /// Each verdict about the leftovers of a cluster's life is true, or says that it does not know.
 @Suite struct VerdictTests {
@@ -43,7 +44,7 @@ import Testing
             version: try #require(try older.version("paxos", "last_committed")) + 1)
         try newer.apply(change)
         if isUnusable { try newer.erase(prefix: StorePrefix.osdMap) }
-        let gap = StoreSource.Gap(
+        let gap = StoreGap(
             reason: "a lost block", after: StoreKey(StorePrefix.keyValues, "1"),
             before: StoreKey(StorePrefix.log, "1"))
         var inputs = Rescue.Inputs()
@@ -92,7 +93,7 @@ import Testing
         commit.put(.lastCommitted(StorePrefix.paxos), version: version)
         commit.erase(StorePrefix.configKeys, "lost")
         try newer.apply(commit)
-        let gap = StoreSource.Gap(
+        let gap = StoreGap(
             reason: "a lost block", after: StoreKey(StorePrefix.configKeys, "a"),
             before: StoreKey(StorePrefix.configKeys, "z"))
         var inputs = Rescue.Inputs()
@@ -113,7 +114,7 @@ import Testing
     func `an intact store has precedence over a corrupt one with the same commits`(isIntactFirst: Bool) throws
     {
         let store = try #require(try ClusterLife(seed: 1).leftovers.last).store
-        let gap = StoreSource.Gap(reason: "a hole in the log", after: nil, before: nil)
+        let gap = StoreGap(reason: "a hole in the log", after: nil, before: nil)
         var inputs = Rescue.Inputs()
         inputs.members = [("a", nil)]
         inputs.old = [

@@ -1,7 +1,7 @@
 import CephEncoding
 import ClusterArchive
 import Foundation
-import StoreAnalysis
+import StoreHistory
 import Testing
 
 /// The history of an archive with several segments.

@@ -4,7 +4,7 @@ import ClusterArchive
 import Foundation
 import NIOPosix
 import StatusPage
-import StoreAnalysis
+import StoreHistory
 import TestSupport
 import Testing
 import WebPort

@@ -2,7 +2,8 @@ import CephEncoding
 import ClusterArchive
 import MonitorStore
 import NIOCore
-import StoreAnalysis
+import StoreBlame
+import StoreHistory
 import TestSupport
 import Testing
 

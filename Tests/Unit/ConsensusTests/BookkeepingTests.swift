@@ -2,11 +2,12 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
 import NIOCore
+import StoreModel
 import Testing
 
 @testable import Consensus
+@testable import ConsensusTypes
 
 /// The value types that hold the state of consensus.
 @Suite struct BookkeepingTests {

@@ -2,7 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
+import StoreModel
 import Testing
 
 @testable import Consensus

@@ -4,6 +4,7 @@ import CephMessages
 import Testing
 
 @testable import Consensus
+@testable import ConsensusTypes
 
 /// How a member answers proposals, votes, victories and naks when ranks decide.
 @Suite struct ElectionRuleTests {

@@ -1,11 +1,12 @@
 import CephCluster
 import CephEncoding
 import CephMessages
-import MonitorStore
 import NIOCore
+import StoreModel
 import Testing
 
 @testable import Consensus
+@testable import ConsensusTypes
 
 /// One quorum member in virtual time, whose peers are played by the test. The member begins in the probing state.
 final class ElectionScript: ConsensusEnvironment, ConsensusDelegate {

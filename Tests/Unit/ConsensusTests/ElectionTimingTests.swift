@@ -1,7 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
-import MonitorStore
+import StoreModel
 import Testing
 
 @testable import Consensus

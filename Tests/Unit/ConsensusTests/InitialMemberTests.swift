@@ -4,6 +4,7 @@ import CephMessages
 import Testing
 
 @testable import Consensus
+@testable import ConsensusTypes
 
 @Suite struct InitialMemberTests {
     private let network: TestNetwork

@@ -2,11 +2,12 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
 import NIOCore
+import StoreModel
 import Testing
 
 @testable import Consensus
+@testable import ConsensusTypes
 
 /// When a member may serve reads, under Ceph's leases and under confirmed reads.
 @Suite struct LeaseAndReadRuleTests {

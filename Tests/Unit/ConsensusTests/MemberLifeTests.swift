@@ -2,10 +2,11 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
+import StoreModel
 import Testing
 
 @testable import Consensus
+@testable import ConsensusTypes
 
 /// How a member starts, leaves and stops.
 @Suite struct MemberLifeTests {

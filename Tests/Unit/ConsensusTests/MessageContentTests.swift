@@ -5,6 +5,7 @@ import NIOCore
 import Testing
 
 @testable import Consensus
+@testable import ConsensusTypes
 
 /// The fields of messages that ceph-mon reads, although this project's monitors would do without some of them.
 @Suite struct MessageContentTests {

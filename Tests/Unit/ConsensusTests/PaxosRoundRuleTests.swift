@@ -2,11 +2,12 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
 import NIOCore
+import StoreModel
 import Testing
 
 @testable import Consensus
+@testable import ConsensusTypes
 
 /// The steps of a Paxos round on the leader and on a peon, and the trimming of the log.
 @Suite struct PaxosRoundRuleTests {

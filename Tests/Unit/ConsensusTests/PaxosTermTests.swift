@@ -2,11 +2,12 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
 import NIOCore
+import StoreModel
 import Testing
 
 @testable import Consensus
+@testable import ConsensusTypes
 
 /// What ends a Paxos term, and what a term leaves in the store and in the counters.
 @Suite struct PaxosTermTests {

@@ -1,6 +1,7 @@
 import Testing
 
 @testable import Consensus
+@testable import ConsensusTypes
 
 /// Paxos with Ceph's leases and timers. Each test starts with rank 0 as the leader.
 @Suite struct PaxosTests {

@@ -4,6 +4,7 @@ import NIOCore
 import Testing
 
 @testable import Consensus
+@testable import ConsensusTypes
 
 /// When a member stops waiting for a peer, and what it learns from a wrong decision.
 @Suite struct PeerWatchTests {

@@ -2,8 +2,8 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
 import NIOCore
+import StoreModel
 import Testing
 
 @testable import Consensus

@@ -1,10 +1,11 @@
 import CephCluster
 import CephEncoding
 import CephMessages
-import MonitorStore
+import StoreModel
 import Testing
 
 @testable import Consensus
+@testable import ConsensusTypes
 
 /// A member's ranks, monmap, features and changes of state.
 @Suite struct QuorumMembershipTests {

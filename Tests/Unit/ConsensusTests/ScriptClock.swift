@@ -1,4 +1,5 @@
 @testable import Consensus
+@testable import ConsensusTypes
 
 /// Virtual time and its timers, for a member whose peers are played by a test.
 final class ScriptClock {

@@ -2,11 +2,12 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
 import NIOCore
+import StoreModel
 import Testing
 
 @testable import Consensus
+@testable import ConsensusTypes
 
 /// One quorum member in virtual time. The test plays its peers, which are numbered by host: mon.a is 0.
 final class ScriptedReplica: ConsensusEnvironment, ConsensusDelegate {

@@ -1,5 +1,5 @@
 import CephMessages
-import MonitorStore
+import StoreModel
 import Testing
 
 @testable import Consensus

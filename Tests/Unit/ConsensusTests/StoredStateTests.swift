@@ -2,11 +2,12 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
 import NIOCore
+import StoreModel
 import Testing
 
 @testable import Consensus
+@testable import ConsensusTypes
 
 /// What a member leaves in its store for its next process, and for ceph-mon.
 @Suite struct StoredStateTests {

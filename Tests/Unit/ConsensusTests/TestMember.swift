@@ -1,11 +1,12 @@
 import CephCluster
 import CephEncoding
 import CephMessages
-import MonitorStore
 import NIOCore
+import StoreModel
 import Testing
 
 @testable import Consensus
+@testable import ConsensusTypes
 
 /// A quorum member without a monitor: its environment, and a delegate that only records commits.
 final class TestMember: ConsensusEnvironment, ConsensusDelegate {

@@ -1,11 +1,12 @@
 import CephCluster
 import CephEncoding
 import CephMessages
-import MonitorStore
 import NIOCore
+import StoreModel
 import Testing
 
 @testable import Consensus
+@testable import ConsensusTypes
 
 /// Quorum members in virtual time. A new network has a full quorum that has committed the value "one".
 final class TestNetwork {

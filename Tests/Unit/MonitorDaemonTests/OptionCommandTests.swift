@@ -2,6 +2,7 @@ import CephCluster
 import CephCommands
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import Foundation
 import Monitor
 import MonitorServices

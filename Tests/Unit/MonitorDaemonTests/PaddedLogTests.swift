@@ -2,7 +2,7 @@ import DatabaseReader
 import Foundation
 import MonitorStore
 import NIOCore
-import StoreAnalysis
+import StoreCheck
 import Synchronization
 import SystemSupport
 import TestSupport

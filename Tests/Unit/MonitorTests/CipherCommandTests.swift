@@ -3,6 +3,7 @@ import CephCluster
 import CephEncoding
 import CephMessages
 import Consensus
+import ConsensusTypes
 import NIOCore
 import Testing
 

@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import MonitorStore
 import NIOCore
 import Testing

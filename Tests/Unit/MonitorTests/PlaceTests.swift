@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import MonitorStore
 import NIOCore
 import Testing

@@ -1,9 +1,9 @@
 import CephCluster
 import CephEncoding
+import ClusterRecovery
 import MonitorHarness
 import MonitorStore
 import NIOCore
-import StoreAnalysis
 import TestClusters
 import TestSupport
 import Testing

@@ -2,7 +2,7 @@ import CephCluster
 import CephEncoding
 import CephPlacement
 import MonitorStore
-import StoreAnalysis
+import StoreCheck
 import Testing
 
 @testable import CephCommands

@@ -6,6 +6,7 @@ import CephMessages
 import CephPlacement
 import ClusterArchive
 import Consensus
+import ConsensusTypes
 import Monitor
 import MonitorHarness
 import MonitorServices

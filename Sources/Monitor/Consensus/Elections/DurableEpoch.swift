@@ -1,4 +1,4 @@
-import MonitorStore
+import StoreModel
 
 /// The election epoch in the store. Each sync delays an election, so only the epochs that a message depends on are synced.
 final class DurableEpoch: MemberComponent {

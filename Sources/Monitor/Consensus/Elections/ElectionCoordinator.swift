@@ -1,4 +1,5 @@
 import CephEncoding
+import ConsensusTypes
 
 /// Moves the monitor into an election, and out of it as leader or peon. The ``Elector`` runs the election itself.
 package final class ElectionCoordinator: MemberComponent {

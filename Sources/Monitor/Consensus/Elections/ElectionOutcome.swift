@@ -1,4 +1,5 @@
 import CephCluster
+import ConsensusTypes
 
 /// The quorum that an election has formed.
 struct ElectionOutcome {

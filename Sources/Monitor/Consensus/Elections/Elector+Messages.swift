@@ -1,5 +1,6 @@
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 
 // Builds election messages, and holds them back until their epoch is durable.
 

@@ -1,8 +1,8 @@
 import CephCluster
 import CephEncoding
 import CephMessages
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// The peers that a monitor watches with pings (`Elector::begin_peer_ping`, `ping_check`, `dead_ping`).
 struct PeerPinger {

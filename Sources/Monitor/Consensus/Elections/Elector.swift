@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import NIOCore
 
 /// Elects the leader (src/mon/Elector.h, src/mon/ElectionLogic.h).

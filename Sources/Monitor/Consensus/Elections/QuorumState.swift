@@ -1,4 +1,5 @@
 import CephEncoding
+import ConsensusTypes
 
 /// The quorum that the last election formed.
 package struct QuorumState {

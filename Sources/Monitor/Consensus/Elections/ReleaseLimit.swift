@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import ConsensusTypes
 
 /// The release and the features up to which a monitor lets the cluster rise by itself. Its vote carries them.
 package struct ReleaseLimit: Equatable, Sendable {

@@ -1,7 +1,8 @@
 import CephCluster
 import CephEncoding
 import CephMessages
-import MonitorStore
+import ConsensusTypes
+import StoreModel
 
 /// The clocks, store and network of a quorum member. All calls and callbacks happen on the thread that owns the member.
 package protocol ConsensusEnvironment: BasicEnvironment {
@@ -96,24 +97,4 @@ package enum PeerReachability: Sendable {
     case refused
     /// The result is inconclusive: a timeout, no route, or any other error.
     case unknown
-}
-
-/// Identifies a timer until it has fired.
-package struct TimerID: Hashable, Sendable {
-    package let rawValue: UInt64
-    package init(_ rawValue: UInt64) { self.rawValue = rawValue }
-}
-
-/// Identifies a connection. Numbers are never used again.
-package struct ConnectionID: Hashable, Sendable {
-    package let rawValue: UInt64
-    package init(_ rawValue: UInt64) { self.rawValue = rawValue }
-}
-
-/// The part of the monitor that a log line comes from (src/common/subsys.h).
-package enum LogSubsystem: String, Sendable {
-    case mon
-    case paxos
-    case auth
-    case none
 }

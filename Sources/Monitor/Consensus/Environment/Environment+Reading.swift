@@ -1,4 +1,4 @@
-import MonitorStore
+import StoreModel
 
 extension ConsensusEnvironment {
     /// Lends `cursor` to another thread, so that a long read does not delay the monitor's other work.

@@ -2,8 +2,8 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// Tells the monitors of this cluster from those of a second cluster with the same fsid, which a majority of empty monitors
 /// can found. A monitor takes no monmap, vote, Paxos value or store from such a peer.

@@ -1,7 +1,7 @@
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
+import StoreModel
 
 /// Finds out whether a peer has committed the same Paxos values as this monitor.
 ///

@@ -1,4 +1,5 @@
 import CephEncoding
+import ConsensusTypes
 
 /// The result of probing another monitor.
 package enum ProbeResult: Hashable, Sendable {

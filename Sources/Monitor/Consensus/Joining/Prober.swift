@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import NIOCore
 
 /// Probing, the phase between startup and an election: finds out which monitors are up, which versions their

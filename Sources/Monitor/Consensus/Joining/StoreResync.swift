@@ -1,7 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
-import MonitorStore
+import StoreModel
 
 /// Chooses the peer from which a monitor with a corrupt store may copy a new one.
 ///

@@ -1,8 +1,9 @@
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// Copies a peer's store if Paxos recovery cannot bring this monitor up to date: either the whole store, or
 /// the missing Paxos versions (`Monitor::sync_start` …).

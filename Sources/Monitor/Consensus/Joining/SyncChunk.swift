@@ -1,7 +1,7 @@
 import CephCommon
 import CephEncoding
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// The keys that one message of a store sync carries.
 struct SyncChunk: Sendable {

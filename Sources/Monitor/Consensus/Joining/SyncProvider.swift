@@ -1,8 +1,9 @@
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// The provider's side of a store sync: sends this monitor's store to peers, in chunks.
 final class SyncProvider: MemberComponent {

@@ -1,8 +1,9 @@
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// The peon's side of a round (phase 2): it accepts the leader's value, and applies the commit.
 extension Paxos {

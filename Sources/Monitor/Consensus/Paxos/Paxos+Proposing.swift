@@ -1,8 +1,9 @@
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// The leader's side of a round (phase 2): begin, accept, commit.
 extension Paxos {

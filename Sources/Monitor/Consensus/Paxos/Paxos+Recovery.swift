@@ -1,8 +1,8 @@
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// Recovery (phase 1): before a new leader proposes, it learns which values the quorum has committed and accepted.
 extension Paxos {

@@ -1,8 +1,9 @@
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// Reaches consensus on a sequence of transactions (src/mon/Paxos.h).
 ///
@@ -32,31 +33,9 @@ import NIOCore
 /// - A peon does not sync a commit. Its acceptance is durable, so recovery restores the commit after a power
 ///   loss.
 package final class Paxos {
-    /// The states of Paxos (`Paxos::STATE_*`).
-    package enum State: String, Sendable {
-        /// Outside a quorum, or in phase 1.
-        case recovering
-        /// Between rounds.
-        case active
-        /// The leader waits for acceptances, or a peon for the commit.
-        case updating
-        /// Like `updating`, for a value that an earlier leader left uncommitted.
-        case updatingPrevious = "updating-previous"
-        /// The leader writes the commit.
-        case writing
-        /// Like `writing`, for a value that an earlier leader left uncommitted.
-        case writingPrevious = "writing-previous"
-        /// The leader's services read the commit.
-        case refresh
-        case shutdown
-
-        package var isUpdating: Bool { self == .updating || self == .updatingPrevious }
-        package var isWriting: Bool { self == .writing || self == .writingPrevious }
-    }
-
     unowned let member: QuorumMember
     let environment: any ConsensusEnvironment
-    package internal(set) var state = State.recovering
+    package internal(set) var state = PaxosState.recovering
 
     /// The oldest version that trimming has left in the log.
     package private(set) var firstCommitted: UInt64 = 0
@@ -167,21 +146,13 @@ package final class Paxos {
             throw MonitorStartError(
                 "paxos/first_committed is \(firstCommitted), above paxos/last_committed, \(lastCommitted)")
         }
-        try Self.checkVersion(lastCommitted, StorePrefix.paxos)
+        try MonitorStartError.checkVersion(lastCommitted, StorePrefix.paxos)
         guard lastCommitted > 0 else { return }
         guard let value = try storedValue(of: lastCommitted) else {
             throw MonitorStartError("paxos/\(lastCommitted), the last committed value, is not in the store")
         }
         // Returning peers are sent this value, so it must be decodable.
         _ = try CephDecoder.decode(StoreTransaction.self, from: value, named: "paxos/\(lastCommitted)")
-    }
-
-    /// Rejects a version that is close to overflowing. Versions grow by one, so such a number means
-    /// corruption.
-    package static func checkVersion(_ version: UInt64, _ prefix: String) throws {
-        guard version < 1 << 62 else {
-            throw MonitorStartError("\(prefix)/last_committed is \(version), which is impossibly high")
-        }
     }
 
     // MARK: State

@@ -1,5 +1,5 @@
 import CephCommon
-import MonitorStore
+import StoreModel
 
 /// Ceph's counters under `paxos` in `perf dump` (src/mon/Paxos.cc).
 package struct PaxosCounters: Sendable {

@@ -1,6 +1,6 @@
 import CephEncoding
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// The value that is being decided and, on the leader, the members that have accepted it.
 struct PaxosRound {

@@ -1,5 +1,5 @@
 import DequeModule
-import MonitorStore
+import StoreModel
 
 /// Submits the writes of Paxos and of store syncs, and delays changes of state until none is in progress.
 final class PaxosWriter {

@@ -1,4 +1,5 @@
-import MonitorStore
+import ConsensusTypes
+import StoreModel
 
 /// The changes for the next round, and the finishers that wait for the next and the current round.
 struct ProposalQueue {

@@ -1,13 +1,5 @@
+import ConsensusTypes
 import DequeModule
-
-/// The conditions under which a request may see the committed state. They are fixed when the request arrives.
-package struct ReadTicket {
-    fileprivate let epoch: UInt32
-    /// The newest version that any member of this quorum may have acknowledged by then.
-    fileprivate let version: UInt64
-    /// The first round of confirmations that begins afterwards; 0 if none is needed.
-    fileprivate let round: UInt64
-}
 
 /// Keeps reads linearizable without a clock. `quorum.pml` models the two rules:
 ///

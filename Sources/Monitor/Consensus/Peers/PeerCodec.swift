@@ -1,5 +1,6 @@
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import NIOCore
 
 /// Maps swift-ceph-mon's own messages to fields that ceph-mon ignores. No other code gives those fields a meaning.

@@ -1,3 +1,5 @@
+import ConsensusTypes
+
 /// A message between swift-ceph-mon daemons that Ceph's protocol lacks. ``PeerCodec`` maps it to one of Ceph's.
 enum PeerMessage: Equatable {
     /// Asks whether the recipient is still in the sender's quorum. Confirms reads, and serves as a heartbeat.
@@ -22,22 +24,6 @@ enum PeerMessage: Equatable {
     case resigned
     /// The sender's store sync cannot keep up with the commits.
     case catchingUp
-}
-
-/// How a quorum keeps reads current and detects failures. A quorum uses the lowest mode that one of its members offers.
-enum QuorumMode: UInt8, Comparable {
-    /// Ceph's leases and timeouts, under a leader that grants no permits: ceph-mon, or an earlier swift-ceph-mon.
-    case foreignLeader
-    /// Ceph's leases and timeouts, because of such a peon.
-    case leases
-    /// Confirmed reads, with Ceph's timeouts.
-    case confirmedReads
-    /// Confirmed reads, with the timeouts of ``PeerWatch``.
-    case heartbeats
-
-    var usesLeases: Bool { self <= .leases }
-
-    static func < (left: Self, right: Self) -> Bool { left.rawValue < right.rawValue }
 }
 
 /// The information that swift-ceph-mon adds to a vote.

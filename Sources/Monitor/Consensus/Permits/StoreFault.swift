@@ -1,4 +1,4 @@
-import MonitorStore
+import StoreModel
 
 /// An unreadable part of the store that the monitor has not needed: a compaction, a scrub, a peer's copy or the start has met it.
 ///

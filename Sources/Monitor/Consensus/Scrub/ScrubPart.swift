@@ -1,8 +1,8 @@
 import CephCluster
 import CephCommon
 import CephEncoding
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// The checksums of consecutive keys of a store, computed as Ceph's monitor computes them.
 struct ScrubPart {

@@ -1,6 +1,6 @@
 import CephCommon
 import CephEncoding
-import MonitorStore
+import StoreModel
 
 /// The outcome of the last scrub. It is committed through Paxos, so every later leader knows it.
 package struct ScrubRecord: Equatable, Sendable {

@@ -1,7 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
-import MonitorStore
+import StoreModel
 
 /// The progress of one scrub on the leader: the current part, and the members' results for it.
 struct ScrubRun {

@@ -1,4 +1,4 @@
-import MonitorStore
+import StoreModel
 
 /// Takes this monitor out of the quorum while its disk is steadily far slower than those of a majority, because every commit
 /// waits for every member. To Paxos, a monitor that leaves has failed, so safety does not depend on this type.

@@ -2,8 +2,8 @@ import CephCommands
 import CephEncoding
 import Consensus
 import MonitorServices
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// Commands that control this monitor's part in the quorum.
 enum QuorumControlCommands {

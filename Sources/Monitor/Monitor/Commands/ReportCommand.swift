@@ -2,8 +2,8 @@ import CephCommands
 import CephCommon
 import CephEncoding
 import MonitorServices
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// `ceph report`: the state of the whole cluster in one document, for remote support.
 struct ReportCommand: MonitorComponent {

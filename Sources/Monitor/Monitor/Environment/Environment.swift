@@ -2,8 +2,9 @@ import CephCluster
 import CephEncoding
 import CephMessages
 import Consensus
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// A monitor's access to the outside world. The daemon, the simulator and offline queries each have their own
 /// implementation. All calls and callbacks happen on the one thread (or in the one turn) that owns the

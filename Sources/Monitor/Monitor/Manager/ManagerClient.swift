@@ -4,6 +4,7 @@ import CephCommon
 import CephEncoding
 import CephMessages
 import Consensus
+import ConsensusTypes
 import NIOCore
 
 /// The monitor's own session with the active manager (src/mgr/MgrClient.cc). It carries reports of the

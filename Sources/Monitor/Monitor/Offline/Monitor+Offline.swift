@@ -1,10 +1,12 @@
 import CephCluster
 import CephCommands
+import CephCommon
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import MonitorServices
-import MonitorStore
 import NIOCore
+import StoreModel
 
 extension Monitor {
     /// Acts as the leader without changing anything: reads are answered, changes are not possible.

@@ -4,9 +4,10 @@ import CephCommon
 import CephEncoding
 import CephPlacement
 import Consensus
+import ConsensusTypes
 import MonitorServices
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// A monitor that executes commands on top of a store without changing the store.
 ///

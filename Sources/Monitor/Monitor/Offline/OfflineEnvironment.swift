@@ -2,7 +2,8 @@ import CephCluster
 import CephEncoding
 import CephMessages
 import Consensus
-import MonitorStore
+import ConsensusTypes
+import StoreModel
 
 /// An inert environment: the store is read-only, no time passes, and there are no peers. It is used to answer
 /// queries from the store of a stopped monitor.

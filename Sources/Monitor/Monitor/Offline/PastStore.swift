@@ -1,8 +1,8 @@
 import CephCommands
 import CephEncoding
 import CephTypes
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// Reconstructs a store as it was at an earlier Paxos version.
 ///

@@ -1,7 +1,7 @@
 import CephCluster
 import CephCommon
 import CephEncoding
-import MonitorStore
+import StoreModel
 
 /// The last quorum that a store has recorded.
 struct RecordedQuorum {

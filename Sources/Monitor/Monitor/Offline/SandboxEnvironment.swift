@@ -2,7 +2,8 @@ import CephCluster
 import CephEncoding
 import CephMessages
 import Consensus
-import MonitorStore
+import ConsensusTypes
+import StoreModel
 
 /// The environment of a ``MonitorSandbox``: writes stay in memory, messages are dropped, and time passes only on
 /// request.

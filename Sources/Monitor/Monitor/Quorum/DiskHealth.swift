@@ -2,7 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import MonitorServices
-import MonitorStore
+import StoreModel
 
 /// The health checks of this monitor's disk. Codes, summaries and the start of each detail are Ceph's.
 struct DiskHealth: MonitorComponent {

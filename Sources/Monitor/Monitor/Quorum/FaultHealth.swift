@@ -1,7 +1,7 @@
 import CephCommon
 import CephEncoding
 import MonitorServices
-import MonitorStore
+import StoreModel
 
 /// The health checks for the faults with which this monitor keeps running. Each detail has the cause and the fix.
 ///

@@ -3,9 +3,10 @@ import CephEncoding
 import CephMessages
 import CephPlacement
 import Consensus
+import ConsensusTypes
 import MonitorServices
-import MonitorStore
 import NIOCore
+import StoreModel
 
 extension Monitor: ConsensusDelegate {
     package var ownMetadata: DaemonMetadata { MonitorMetadataStore(monitor: self).own }

@@ -2,6 +2,7 @@ import CephCluster
 import CephCommands
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import MonitorServices
 
 /// The quorum's state, and the inputs that affect it.

@@ -2,7 +2,7 @@ import CephCluster
 import CephEncoding
 import Consensus
 import MonitorServices
-import MonitorStore
+import StoreModel
 
 extension Monitor {
     /// The contents of the empty store into which a monitor copies a peer's. It looks like an interrupted sync.

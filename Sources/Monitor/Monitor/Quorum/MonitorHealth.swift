@@ -1,6 +1,7 @@
 import CephCommon
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import MonitorServices
 
 /// The health checks that need the state of consensus or of the sessions.

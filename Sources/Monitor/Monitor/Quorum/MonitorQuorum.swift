@@ -1,5 +1,6 @@
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import MonitorServices
 
 /// A monitor's quorum, as its services see it.

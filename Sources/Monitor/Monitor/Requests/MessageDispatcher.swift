@@ -1,6 +1,7 @@
 import CephEncoding
 import CephMessages
 import Consensus
+import ConsensusTypes
 import MonitorServices
 import NIOCore
 

@@ -3,8 +3,8 @@ import CephEncoding
 import CephMessages
 import DequeModule
 import MonitorServices
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// Forwards to the leader the requests that only it can execute.
 ///

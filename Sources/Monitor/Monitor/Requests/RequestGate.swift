@@ -1,6 +1,7 @@
 import CephCommands
 import CephMessages
 import Consensus
+import ConsensusTypes
 import MonitorServices
 
 /// The single path by which a message or command reaches its service and its reply reaches the sender.

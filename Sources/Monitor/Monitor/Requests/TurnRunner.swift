@@ -1,4 +1,5 @@
 import Consensus
+import ConsensusTypes
 import DequeModule
 import MonitorServices
 

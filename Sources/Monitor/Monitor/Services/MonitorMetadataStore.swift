@@ -1,8 +1,10 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import MonitorServices
-import MonitorStore
+import StoreModel
 
 /// Reads and proposes the monitors' metadata (`ceph mon metadata`, `ceph versions`) and the cluster's fingerprint.
 struct MonitorMetadataStore: MonitorComponent {

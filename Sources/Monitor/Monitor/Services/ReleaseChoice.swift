@@ -1,7 +1,9 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
 import Consensus
+import ConsensusTypes
 import MonitorServices
 
 /// Decides how far this monitor lets the cluster's release rise: to what the ceph-mon of its host could still open, unless

@@ -1,6 +1,8 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import MonitorServices
 
 /// Names the hosts that hold the cluster's release down in the cluster log, once per quorum.

@@ -1,8 +1,9 @@
 import CephEncoding
 import CephMessages
 import Consensus
+import ConsensusTypes
 import MonitorServices
-import MonitorStore
+import StoreModel
 
 /// Connects the services to a monitor: passes them its commits and ticks, and carries out their effects.
 final class ServiceHost: MonitorComponent {

@@ -1,6 +1,6 @@
 import CephCommands
 import MonitorServices
-import MonitorStore
+import StoreModel
 
 /// Turns the services' pending states into the next Paxos proposal.
 ///

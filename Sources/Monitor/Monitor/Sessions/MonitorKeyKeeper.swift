@@ -4,7 +4,7 @@ import CephCommon
 import CephEncoding
 import Consensus
 import MonitorServices
-import MonitorStore
+import StoreModel
 
 /// Follows the changes of the `mon.` key: decides which keys are valid between monitors, and ends the sessions of all others.
 ///

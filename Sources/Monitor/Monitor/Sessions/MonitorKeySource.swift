@@ -1,6 +1,8 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import MonitorServices
 
 /// Where another monitor takes the `mon.` key from.

@@ -1,6 +1,7 @@
 import CephAuth
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import MonitorServices
 import NIOCore
 

@@ -2,6 +2,7 @@ import CephCommands
 import CephCommon
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import Messenger
 import Monitor
 import MonitorServices

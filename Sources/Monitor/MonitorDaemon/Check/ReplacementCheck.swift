@@ -3,12 +3,13 @@ import CephCluster
 import CephEncoding
 import CephMessages
 import Consensus
+import ConsensusTypes
 import Messenger
 import Monitor
 import MonitorStore
 import NIOCore
 import NIOPosix
-import StoreAnalysis
+import StoreCheck
 import SystemSupport
 
 /// `--check`: takes the steps of a start on a snapshot of the store, which may belong to a running monitor.

@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import Monitor
 
 /// The destination of the daemon's own log lines, and of the cluster log.

@@ -7,7 +7,7 @@ import Monitor
 import MonitorServices
 import MonitorStore
 import NIOCore
-import StoreAnalysis
+import StoreCheck
 import SystemPackage
 import SystemSupport
 

@@ -4,9 +4,9 @@ import CephCommands
 import CephCommon
 import CephEncoding
 import CephMessages
-import Consensus
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// Keys, capabilities and global ids (src/mon/AuthMonitor.h).
 ///

@@ -2,8 +2,8 @@ import CephCluster
 import CephCommands
 import CephCommon
 import CephEncoding
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// `fs authorize`: grants a client access to a file system, as mon, OSD and MDS capabilities.
 struct FSAuthorizeCommand: AuthCommands {

@@ -1,7 +1,7 @@
 import CephCluster
 import CephCommon
-import Consensus
-import MonitorStore
+import ConsensusTypes
+import StoreModel
 
 extension KeyRing {
     /// The keyring that mkfs was given.

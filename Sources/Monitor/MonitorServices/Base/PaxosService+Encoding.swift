@@ -1,8 +1,8 @@
 import CephCommands
 import CephCommon
 import CephEncoding
-import Consensus
-import MonitorStore
+import ConsensusTypes
+import StoreModel
 
 extension PaxosService {
     package var mayPropose: Bool { isProposalDue && hasPending && !isProposing }

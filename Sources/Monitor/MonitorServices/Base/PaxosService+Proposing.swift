@@ -1,5 +1,5 @@
-import Consensus
-import MonitorStore
+import ConsensusTypes
+import StoreModel
 
 /// The life cycle of the leader's pending state: it is created when Paxos is active, changed by requests,
 /// proposed, and created again.

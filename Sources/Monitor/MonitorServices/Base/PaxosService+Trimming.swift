@@ -1,5 +1,5 @@
 import CephCommon
-import MonitorStore
+import StoreModel
 
 /// Removes old versions that ``PaxosService/trimTarget()`` does not need any more.
 extension PaxosService {

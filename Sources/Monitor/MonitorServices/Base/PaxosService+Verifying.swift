@@ -1,5 +1,5 @@
 import CephEncoding
-import MonitorStore
+import StoreModel
 
 // A committed value is permanent. If it cannot be decoded, every member exits, and so does every monitor that
 // starts on that store. The leader therefore decodes each proposal first, as the members will.

@@ -1,8 +1,8 @@
 import CephCommon
 import CephEncoding
 import CephMessages
-import Consensus
-import MonitorStore
+import ConsensusTypes
+import StoreModel
 
 /// A family of maps that is changed through Paxos (src/mon/PaxosService.h).
 ///
@@ -186,7 +186,7 @@ extension PaxosService {
             lastCommitted = try number(StoreKeyName.lastCommitted)
             formatVersion = try number(StoreKeyName.formatVersion)
         }
-        try Paxos.checkVersion(lastCommitted, name)
+        try MonitorStartError.checkVersion(lastCommitted, name)
         // Ceph's `rebuild` omits the counter of other services, which then begin at their next version.
         let isLost = name == StorePrefix.osdMap && firstCommitted == 0 && lastCommitted > 0
         if isLost || firstCommitted > lastCommitted { try useOldestStoredVersion() }

@@ -1,5 +1,5 @@
-import Consensus
-import MonitorStore
+import ConsensusTypes
+import StoreModel
 
 /// A part of a service that is too large for one type.
 protocol ServiceComponent {

@@ -1,8 +1,8 @@
 import CephCommon
 import CephEncoding
-import Consensus
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// Work that a leader repeats by itself, so that no client sees it fail. The raw value completes "cannot …".
 package enum PeriodicTask: String {

@@ -1,4 +1,4 @@
-import Consensus
+import ConsensusTypes
 
 /// A service whose pending state another service adds to.
 package protocol WriteableService: AnyObject {

@@ -2,8 +2,8 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// Options of all daemons and clients (src/mon/ConfigMonitor.h).
 ///

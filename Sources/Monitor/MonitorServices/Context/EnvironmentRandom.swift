@@ -1,4 +1,4 @@
-import Consensus
+import ConsensusTypes
 
 /// A generator that takes its numbers from the environment's random bytes.
 package struct EnvironmentRandom: RandomNumberGenerator {

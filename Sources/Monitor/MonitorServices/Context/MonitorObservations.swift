@@ -1,5 +1,5 @@
 import CephCommon
-import Consensus
+import ConsensusTypes
 
 /// The facts about a monitor and its peers that no map holds.
 package protocol MonitorObservations {

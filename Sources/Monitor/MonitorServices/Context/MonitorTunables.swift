@@ -1,4 +1,4 @@
-import Consensus
+import ConsensusTypes
 
 /// The cached options of consensus, and those that the rest of the monitor reads often.
 package final class MonitorTunables: ConsensusTunables {

@@ -1,9 +1,9 @@
-import Consensus
-import MonitorStore
+import ConsensusTypes
+import StoreModel
 
 /// The part of Paxos that takes the services' transactions.
 package protocol ProposalChannel {
-    var state: Paxos.State { get }
+    var state: PaxosState { get }
     var lastCommitted: UInt64 { get }
 
     func isReadable(_ version: UInt64) -> Bool
@@ -11,11 +11,4 @@ package protocol ProposalChannel {
     func propose(_ transaction: StoreTransaction, finisher: @escaping Waiters.Action)
     func waitForActive(_ action: @escaping Waiters.Action)
     func waitForReadable(_ action: @escaping Waiters.Action)
-}
-
-extension Paxos: ProposalChannel {
-    package func propose(_ transaction: StoreTransaction, finisher: @escaping Waiters.Action) {
-        queue(transaction, finisher: finisher)
-        triggerPropose()
-    }
 }

@@ -1,6 +1,6 @@
 import CephCluster
 import CephEncoding
-import Consensus
+import ConsensusTypes
 
 /// The result of the last election, read-only.
 package protocol QuorumView {

@@ -1,7 +1,8 @@
 import CephCluster
 import CephCommands
+import CephCommon
 import CephMessages
-import Consensus
+import ConsensusTypes
 
 /// The inputs that all services have, and their one output. A service gets any other map through its own initializer.
 package final class ServiceContext {

@@ -3,8 +3,8 @@ import CephCommands
 import CephCommon
 import CephEncoding
 import CephMessages
-import Consensus
-import MonitorStore
+import ConsensusTypes
+import StoreModel
 
 /// An action outside a service, which the monitor carries out for it.
 package enum ServiceEffect {

@@ -1,4 +1,4 @@
-import Consensus
+import ConsensusTypes
 
 /// Runs a service's work later. Each callback runs within a turn.
 package protocol ServiceScheduler {

@@ -1,4 +1,4 @@
-import Consensus
+import ConsensusTypes
 
 /// The peers that are connected to this monitor, read-only.
 package protocol SessionsView {

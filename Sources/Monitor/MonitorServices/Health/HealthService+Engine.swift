@@ -1,7 +1,7 @@
 import CephCluster
 import CephCommon
 import CephEncoding
-import Consensus
+import ConsensusTypes
 
 /// The facts about a monitor's LevelDB store that only its daemon knows.
 package struct LevelDBStoreNote {

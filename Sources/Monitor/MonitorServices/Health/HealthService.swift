@@ -3,8 +3,8 @@ import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// The cluster's health (src/mon/HealthMonitor.h).
 ///

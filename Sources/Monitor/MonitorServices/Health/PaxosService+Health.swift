@@ -1,6 +1,6 @@
 import CephCommon
 import CephEncoding
-import MonitorStore
+import StoreModel
 
 /// Every service stores its health checks with its map, under `health/NAME`.
 extension PaxosService {

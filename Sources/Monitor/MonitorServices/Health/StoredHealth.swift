@@ -1,8 +1,8 @@
 import CephCommon
 import CephEncoding
-import Consensus
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// A cache of the values under `health`. Reading them after each commit would take longer than the commit.
 final class StoredHealth {

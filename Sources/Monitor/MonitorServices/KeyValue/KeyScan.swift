@@ -1,8 +1,8 @@
 import CephCommands
 import CephCommon
 import CephEncoding
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// Reads config keys from a snapshot of the store, and finishes on another thread if there are many.
 ///

@@ -2,8 +2,8 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// Keys and values of users and of the manager's modules: `config-key` (src/mon/KVMonitor.h).
 ///

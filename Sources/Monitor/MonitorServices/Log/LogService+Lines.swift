@@ -1,6 +1,6 @@
 import CephCluster
 import CephEncoding
-import MonitorStore
+import StoreModel
 
 /// Reads and writes the cluster log lines in the store.
 extension LogService {

@@ -2,9 +2,9 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
-import Consensus
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// The cluster's log (src/mon/LogMonitor.h).
 ///

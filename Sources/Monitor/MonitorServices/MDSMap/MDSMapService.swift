@@ -2,9 +2,9 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
-import Consensus
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// File systems and their MDS daemons (src/mon/MDSMonitor.h).
 ///

@@ -3,8 +3,8 @@ import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// Stores the manager's reports: the digest of the PG map, the service map, progress (src/mon/MgrStatMonitor.h).
 package final class MgrStatService: ServiceState, PaxosService {

@@ -3,9 +3,9 @@ import CephCommands
 import CephCommon
 import CephEncoding
 import CephMessages
-import Consensus
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// The monmap service (src/mon/MonmapMonitor.h).
 package final class MonMapService: ServiceState, PaxosService {

@@ -2,9 +2,9 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import ClusterFounding
-import Consensus
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// The contents of a new store, made by `--mkfs` (`Monitor::mkfs`).
 package struct MonitorMkfs: Sendable {

@@ -1,8 +1,8 @@
 import CephCluster
 import CephCommon
 import CephEncoding
-import Consensus
-import MonitorStore
+import ConsensusTypes
+import StoreModel
 
 extension MonitorMetadata {
     /// `MONITOR_STORE_PREFIX`

@@ -2,9 +2,9 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
-import Consensus
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// NVMe-oF gateways, and which of them serves which ANA group (src/mon/NVMeofGwMon.h); since 19.2.
 ///

@@ -1,9 +1,9 @@
 import CephCommon
 import CephEncoding
 import CephPlacement
-import Consensus
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// Reads the map from the store after each commit.
 extension OSDMapService {

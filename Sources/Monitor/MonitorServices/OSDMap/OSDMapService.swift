@@ -2,8 +2,8 @@ import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// The OSD map: OSDs, pools, placement (src/mon/OSDMonitor.h).
 ///

@@ -2,8 +2,8 @@ import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// The state of PGs as a service of its own, as it was before luminous (jewel's src/mon/PGMonitor.h): in such clusters
 /// OSDs report to the monitors, not to a manager.

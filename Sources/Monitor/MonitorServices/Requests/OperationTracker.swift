@@ -2,7 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
-import Consensus
+import ConsensusTypes
 import DequeModule
 
 /// Tracks the requests in flight (`ops`) and keeps a history of finished ones (src/common/TrackedOp.h). A

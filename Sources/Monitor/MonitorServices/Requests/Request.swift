@@ -2,7 +2,7 @@ import CephCluster
 import CephCommands
 import CephEncoding
 import CephMessages
-import Consensus
+import ConsensusTypes
 import NIOCore
 
 /// A received message and its progress through the monitor (src/mon/MonOpRequest.h). A request may wait, be

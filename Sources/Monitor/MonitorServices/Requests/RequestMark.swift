@@ -1,7 +1,7 @@
 import CephCommands
 import CephEncoding
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// A record in a Paxos value that the value executes a request: which monitor received it, and the reply.
 ///

@@ -1,7 +1,7 @@
 import CephAuth
 import CephCluster
 import CephEncoding
-import Consensus
+import ConsensusTypes
 import NIOCore
 
 /// A peer that talks to this monitor (src/mon/Session.h: `MonSession`).

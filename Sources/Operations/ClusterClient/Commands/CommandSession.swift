@@ -125,7 +125,7 @@ package struct CommandSession: Sendable {
         case .daemon(let daemon):
             return "  \(daemon.name) at \(daemon.addresses) is still running the command, or is overloaded"
         case .connection, .monitor:
-            let lines = await MonitorDiagnosis(HostFacts(configuration), isThorough: false).summary
+            let lines = await callbacks.diagnose(configuration)
             return (lines + [configuration.missingKeyring].compactMap { $0.map { "\($0)" } }).map {
                 "  \($0)"
             }.joined(separator: "\n")

@@ -19,7 +19,7 @@ package final class SyncIdentity {
     /// Holds the reservation. The kernel releases it however the process exits.
     private let reservation: Int32
 
-    init(_ purpose: Purpose) {
+    package init(_ purpose: Purpose) {
         let reservation = socket(AF_UNIX, Int32(SOCK_DGRAM.rawValue | SOCK_CLOEXEC.rawValue), 0)
         self.reservation = reservation
         let candidates = purpose.rawValue..<(purpose.rawValue + 1000)

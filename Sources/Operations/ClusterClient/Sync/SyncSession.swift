@@ -146,7 +146,7 @@ package final class SyncSession {
         (messenger, connection) = (nil, nil)
     }
 
-    static func makeMessenger(
+    package static func makeMessenger(
         _ configuration: MonClientConfiguration, _ group: any EventLoopGroup, _ dispatcher: any Dispatcher,
         nonce: UInt32
     ) -> Messenger {

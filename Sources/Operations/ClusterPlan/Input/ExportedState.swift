@@ -4,8 +4,8 @@ import CephPlacement
 import CephTypes
 import Monitor
 import MonitorServices
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// The state that a cluster exports to its clients, from which a store for a sandboxed monitor is built.
 package struct ExportedState {

@@ -4,8 +4,8 @@ import CephEncoding
 import CephPlacement
 import Monitor
 import MonitorServices
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// What is known of the cluster that a plan is for.
 package struct PlanSource {

@@ -4,7 +4,8 @@ import CephEncoding
 import CephPlacement
 import Monitor
 import NIOCore
-import StoreAnalysis
+import StoreContents
+import StoreHistory
 
 /// One changed field of a map, as `monstore-tool diff` shows it. Secrets are masked.
 struct MapChange: Sendable {

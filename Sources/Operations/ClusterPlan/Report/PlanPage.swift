@@ -1,6 +1,5 @@
 import ByteText
 import CephEncoding
-import StoreAnalysis
 
 /// Formats a report as one HTML page without scripts or external resources.
 struct PlanPage {

@@ -1,5 +1,4 @@
 import CephEncoding
-import StoreAnalysis
 
 /// Formats a report for a terminal. Long lists are cut, so that a typical report fits on one screen.
 struct PlanText {

@@ -1,6 +1,6 @@
 import CephCluster
 import CephEncoding
-import Consensus
+import ConsensusTypes
 import Monitor
 
 /// The risks that managers, OSDs or NVMe-oF gateways stop serving.

@@ -3,7 +3,7 @@ import CephCluster
 import CephCommands
 import CephEncoding
 import Monitor
-import StoreAnalysis
+import StoreContents
 
 /// A command line without its secrets, because reports are shared. A word is shown only if its meaning is known.
 struct MaskedCommand {

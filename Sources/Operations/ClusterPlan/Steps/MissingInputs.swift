@@ -4,8 +4,8 @@ import CephCommon
 import CephEncoding
 import CephPlacement
 import Monitor
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// Finds the commands to which the real monitor may reply differently, because it has an input that the sandbox lacks.
 /// Each result names that input and says why it is missing.

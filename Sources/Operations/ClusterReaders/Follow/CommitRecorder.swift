@@ -1,7 +1,6 @@
 import CephCluster
 import CephEncoding
 import ClusterArchive
-import ClusterClient
 import ClusterWatch
 import Consensus
 import FoundationEssentials

@@ -9,7 +9,7 @@ import Messenger
 import MonitorStore
 import NIOCore
 import NIOPosix
-import StoreAnalysis
+import StoreHistory
 
 /// Fetches every commit of a cluster for an archive, from whichever monitor replies.
 package final class Follower {

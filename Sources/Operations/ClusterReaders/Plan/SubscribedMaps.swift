@@ -1,6 +1,5 @@
 import CephCluster
 import CephMessages
-import ClusterClient
 import Messenger
 import Synchronization
 

@@ -1,6 +1,7 @@
 import CephPlacement
+import ClusterArchive
 import MonitorStore
-import StoreAnalysis
+import StoreContents
 import SystemSupport
 
 /// The osdmaps that `ceph-objectstore-tool` has extracted from OSDs, in one store per cluster and history.

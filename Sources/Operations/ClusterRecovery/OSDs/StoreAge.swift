@@ -1,6 +1,6 @@
 import CephPlacement
 import MonitorStore
-import StoreAnalysis
+import StoreContents
 
 /// Whether the cluster kept running after a store was last written.
 ///

@@ -4,7 +4,6 @@ import ClusterArchive
 import FoundationEssentials
 import Glibc
 import MonitorStore
-import StoreAnalysis
 import SystemSupport
 
 /// The recovery sources on a host, found in the standard locations of packages, cephadm, Rook, Proxmox and MicroCeph.

@@ -2,11 +2,11 @@ import ByteText
 import CephAuth
 import CephCluster
 import CephEncoding
+import ClusterArchive
 import DatabaseReader
 import Messenger
 import MonitorStore
 import NIOCore
-import StoreAnalysis
 import SystemSupport
 
 /// The opened inputs of a recovery: stores, backups, archives, keyrings, and the maps extracted from OSDs.

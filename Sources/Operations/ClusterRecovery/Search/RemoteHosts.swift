@@ -1,4 +1,3 @@
-import StoreAnalysis
 import SystemSupport
 
 /// Fetches other hosts' bundles over ssh, and unpacks bundles into a scratch directory.

@@ -1,6 +1,6 @@
 import ClusterArchive
 import MonitorStore
-import StoreAnalysis
+import StoreCheck
 
 /// Checks and opens stores, backups and archives, each only once. Of a corrupt store, it opens a copy of the readable data.
 package final class SourceOpener {

@@ -1,7 +1,7 @@
 import ClusterArchive
 import DatabaseReader
 import MonitorStore
-import StoreAnalysis
+import StoreContents
 import SystemSupport
 
 /// A store, backup or archive that a recovery has seen, and that the operator has not named.

@@ -1,7 +1,6 @@
 import ByteText
 import CephCluster
 import CephEncoding
-import StoreAnalysis
 import SystemSupport
 
 /// The system that manages a cluster's daemons. It determines the commands that the operator must run.

@@ -4,7 +4,6 @@ import CephEncoding
 import FoundationEssentials
 import Messenger
 import NIOPosix
-import StoreAnalysis
 
 /// Looks for a quorum of the cluster that is to be recovered. Next to one, a recovered monitor would be a second cluster with the
 /// same fsid, keys and OSDs.

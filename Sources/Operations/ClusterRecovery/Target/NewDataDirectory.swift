@@ -1,7 +1,6 @@
 import CephCluster
 import CephEncoding
 import MonitorStore
-import StoreAnalysis
 import SystemSupport
 
 /// Writes the store and the other files of a recovered monitor's data directory.

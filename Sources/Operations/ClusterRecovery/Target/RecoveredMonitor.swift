@@ -1,5 +1,4 @@
 import CephEncoding
-import StoreAnalysis
 
 /// The monitor that will run on a recovered store: the command that starts it, and the operator's steps after that.
 package struct RecoveredMonitor {

@@ -1,7 +1,6 @@
 import CephCommon
 import FoundationEssentials
 import MonitorStore
-import StoreAnalysis
 import SystemSupport
 
 /// The data directory in which a recovered monitor will run. Its keyring and any orchestrator files are kept.

@@ -4,7 +4,6 @@ import CephEncoding
 import Messenger
 import NIOCore
 import NIOPosix
-import StoreAnalysis
 
 /// Waits until a newly started monitor replies to `status`, authenticated as `client.admin`.
 struct StartupProbe {

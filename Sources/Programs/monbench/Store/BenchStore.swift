@@ -1,7 +1,7 @@
 import CephCluster
 import CephCommands
 import CephEncoding
-import Consensus
+import ConsensusTypes
 import Monitor
 import MonitorDaemon
 import MonitorServices

@@ -1,5 +1,4 @@
 import CephCluster
-import Consensus
 
 /// Whether the slowest commits on a disk leave a monitor's timers a safe margin.
 ///

@@ -6,7 +6,8 @@ import FoundationEssentials
 import Monitor
 import MonitorStore
 import NIOCore
-import StoreAnalysis
+import StoreContents
+import StoreHistory
 import SystemSupport
 
 /// `ask`

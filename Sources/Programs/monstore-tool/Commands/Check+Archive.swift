@@ -1,7 +1,7 @@
 import ClusterArchive
 import Monitor
 import MonitorStore
-import StoreAnalysis
+import StoreCheck
 
 extension CheckReport {
     /// Checks every frame of an archive, and then the state that `--at` selects.

@@ -7,7 +7,7 @@ import Consensus
 import FoundationEssentials
 import Monitor
 import MonitorStore
-import StoreAnalysis
+import StoreCheck
 import SystemSupport
 
 /// `check`

@@ -5,7 +5,6 @@ import ClusterRecovery
 import Consensus
 import FoundationEssentials
 import MonitorStore
-import StoreAnalysis
 import SystemSupport
 
 /// `compare`

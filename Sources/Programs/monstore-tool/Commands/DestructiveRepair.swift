@@ -1,6 +1,6 @@
 import ArgumentParser
 import MonitorStore
-import StoreAnalysis
+import StoreCheck
 import SystemSupport
 
 /// `destructive-repair`

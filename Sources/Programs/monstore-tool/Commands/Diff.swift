@@ -3,7 +3,8 @@ import CephCommon
 import CephEncoding
 import ClusterArchive
 import MonitorStore
-import StoreAnalysis
+import StoreContents
+import StoreHistory
 
 /// `diff`: two versions of a map, field by field.
 struct Diff: ParsableCommand {

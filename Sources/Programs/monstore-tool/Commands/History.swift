@@ -4,7 +4,7 @@ import CephCommon
 import CephEncoding
 import ClusterArchive
 import MonitorStore
-import StoreAnalysis
+import StoreHistory
 import SystemSupport
 
 /// `history`: the changes of the cluster.

@@ -7,7 +7,9 @@ import ClusterRecovery
 import DatabaseReader
 import FoundationEssentials
 import MonitorStore
-import StoreAnalysis
+import StoreCheck
+import StoreContents
+import StoreEditing
 import SystemSupport
 
 /// `monmap`

@@ -7,7 +7,7 @@ import Consensus
 import Messenger
 import MonitorStore
 import NIOCore
-import StoreAnalysis
+import StoreEditing
 import SystemSupport
 
 /// `rebuild`

@@ -6,7 +6,7 @@ import ClusterRecovery
 import Consensus
 import Monitor
 import MonitorStore
-import StoreAnalysis
+import StoreCheck
 import SystemSupport
 
 /// `repair`

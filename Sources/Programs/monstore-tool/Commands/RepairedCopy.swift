@@ -1,7 +1,7 @@
 import ByteText
 import CephCommon
 import MonitorStore
-import StoreAnalysis
+import StoreCheck
 import SystemSupport
 
 /// Puts a repaired copy in the place of its original.

@@ -7,7 +7,7 @@ import FoundationEssentials
 import Monitor
 import MonitorStore
 import StatusPage
-import StoreAnalysis
+import StoreCheck
 import SystemSupport
 import WebPort
 

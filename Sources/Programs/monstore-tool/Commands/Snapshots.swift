@@ -2,7 +2,6 @@ import ArgumentParser
 import ByteText
 import CephCommon
 import ClusterArchive
-import StoreAnalysis
 import SystemSupport
 
 /// `snapshots`

@@ -6,7 +6,7 @@ import FoundationEssentials
 import Glibc
 import MonitorStore
 import NIOCore
-import StoreAnalysis
+import StoreCheck
 import SystemSupport
 
 /// `store-copy`: copies a data directory like ceph-monstore-tool, or a database like ceph-kvstore-tool.

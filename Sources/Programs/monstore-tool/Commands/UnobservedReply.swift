@@ -1,7 +1,6 @@
 import CephEncoding
 import ClusterArchive
 import NIOCore
-import StoreAnalysis
 
 /// Marks a reply about a time at which the cluster's quorum and health are unknown.
 struct UnobservedReply {

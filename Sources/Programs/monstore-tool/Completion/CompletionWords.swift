@@ -3,7 +3,8 @@ import CephCommands
 import FoundationEssentials
 import Monitor
 import MonitorStore
-import StoreAnalysis
+import StoreBlame
+import StoreUndelete
 import SystemSupport
 
 /// The completions for the last word of a command line, `PATH COMMAND ARGUMENTS…`.

@@ -2,7 +2,6 @@ import ArgumentParser
 import ByteText
 import CephEncoding
 import ClusterRecovery
-import StoreAnalysis
 import SystemSupport
 
 /// `recover`

@@ -1,5 +1,4 @@
 import ClusterRecovery
-import StoreAnalysis
 import SystemSupport
 
 extension RescuePlan {

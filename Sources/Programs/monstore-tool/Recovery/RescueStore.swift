@@ -3,7 +3,6 @@ import CephCluster
 import CephEncoding
 import ClusterRecovery
 import MonitorStore
-import StoreAnalysis
 import SystemSupport
 
 /// `rescue`

@@ -1,7 +1,6 @@
 import ArgumentParser
 import ByteText
 import ClusterRecovery
-import StoreAnalysis
 import SystemSupport
 
 /// The operator's choice among several clusters or histories.

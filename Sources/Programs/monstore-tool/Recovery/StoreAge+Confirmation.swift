@@ -1,6 +1,6 @@
 import ClusterRecovery
 import MonitorStore
-import StoreAnalysis
+import StoreContents
 import SystemSupport
 
 extension StoreAge {

@@ -5,7 +5,7 @@ import ClusterRecovery
 import Consensus
 import DatabaseReader
 import MonitorStore
-import StoreAnalysis
+import StoreContents
 import StoreGrowth
 
 /// The output of `summary`.

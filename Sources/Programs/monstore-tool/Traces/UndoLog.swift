@@ -4,7 +4,6 @@ import CephEncoding
 import FoundationEssentials
 import MonitorStore
 import NIOCore
-import StoreAnalysis
 import SystemSupport
 
 /// The options for the trace file in which a command records how to undo its changes.

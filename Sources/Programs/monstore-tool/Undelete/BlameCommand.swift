@@ -1,7 +1,7 @@
 import ArgumentParser
 import CephCommon
 import ClusterRecovery
-import StoreAnalysis
+import StoreBlame
 import SystemSupport
 
 /// `blame`

@@ -3,7 +3,8 @@ import ByteText
 import ClusterArchive
 import ClusterRecovery
 import MonitorStore
-import StoreAnalysis
+import StoreHistory
+import StoreUndelete
 import SystemSupport
 
 /// The earlier states in which `undelete` looks for what the present one lacks.

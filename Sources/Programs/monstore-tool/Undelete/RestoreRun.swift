@@ -2,7 +2,7 @@ import CephEncoding
 import ClusterPlan
 import ClusterRecovery
 import MonitorStore
-import StoreAnalysis
+import StoreUndelete
 import SystemSupport
 
 /// Formats restore commands, and writes the input files that they refer to.

@@ -4,7 +4,7 @@ import CephCommon
 import CephEncoding
 import ClusterArchive
 import ClusterRecovery
-import StoreAnalysis
+import StoreUndelete
 import SystemSupport
 
 /// `undelete`

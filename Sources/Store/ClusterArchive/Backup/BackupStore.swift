@@ -1,7 +1,7 @@
 import CephEncoding
 import DatabaseReader
 import MonitorStore
-import StoreAnalysis
+import StoreCheck
 import SystemSupport
 
 /// Reads a backup of any version, or one of `ceph-mon`, as a store. At most the keys and the locations of their values are held in
@@ -11,7 +11,7 @@ package final class BackupStore: ForwardingReader {
     /// A note on what is not read: an unreadable part of the file, or the other backups of a directory.
     package private(set) var warning: String?
     /// The keys that a salvaged snapshot may lack.
-    package private(set) var gaps: [StoreSource.Gap] = []
+    package private(set) var gaps: [StoreGap] = []
     /// Whether a lost frame may have had newer values of the keys that are left.
     package private(set) var mayHaveOldValues = false
     package let contents: any KeyValueReader
@@ -57,7 +57,7 @@ package final class BackupStore: ForwardingReader {
         let (store, gaps) = try PartContents(snapshot.parts).store().leavingOut(corrupt)
         contents = store
         self.gaps =
-            gaps + (snapshot.loss.map { [StoreSource.Gap(reason: $0, after: nil, before: nil)] } ?? [])
+            gaps + (snapshot.loss.map { [StoreGap(reason: $0, after: nil, before: nil)] } ?? [])
         mayHaveOldValues = snapshot.loss != nil
         if let gap = self.gaps.first {
             warning = "\(gap.reason); using only the readable data"

@@ -2,7 +2,6 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import MonitorStore
-import StoreAnalysis
 import SystemSupport
 
 /// Adds a snapshot to a ``SnapshotSeries``.

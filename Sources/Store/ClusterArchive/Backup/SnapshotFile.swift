@@ -1,5 +1,4 @@
 import MonitorStore
-import StoreAnalysis
 import SystemSupport
 
 /// Reads the frames of a snapshot. A corrupt frame does not hide the frames after it.

@@ -1,7 +1,6 @@
 import CephEncoding
 import MonitorStore
 import NIOCore
-import StoreAnalysis
 import SystemSupport
 
 /// Describes a snapshot, which is a backup of version 2: a label, the frames of a full copy, and a second label.

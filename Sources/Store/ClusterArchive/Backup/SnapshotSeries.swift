@@ -1,7 +1,7 @@
 import CephEncoding
 import DatabaseReader
 import MonitorStore
-import StoreAnalysis
+import StoreHistory
 import SystemSupport
 
 /// A backup file, and the earlier snapshots that lie next to it under names such as `FILE.2026-12-24T081452Z`.

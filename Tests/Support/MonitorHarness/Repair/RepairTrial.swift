@@ -1,12 +1,13 @@
 import CephEncoding
 import CephTypes
 import Consensus
+import ConsensusTypes
 import DatabaseReader
 import Monitor
 import MonitorStore
 import NIOCore
 import SeededRandom
-import StoreAnalysis
+import StoreCheck
 import SystemSupport
 import TestClusters
 

@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import Foundation
 import MonitorStore
 import SeededRandom

@@ -1,4 +1,5 @@
 import Consensus
+import ConsensusTypes
 import MonitorStore
 import TestClusters
 
@@ -10,7 +11,7 @@ final class DirectCommits: ProposalChannel {
     private let scheduler: StubScheduler
     private var queued: [(transaction: StoreTransaction, finisher: Waiters.Action)] = []
     private var waiting = Waiters()
-    private(set) var state = Paxos.State.active
+    private(set) var state = PaxosState.active
     private(set) var lastCommitted: UInt64 = 0
     var hasLease = true
     var onCommit: (StoreTransaction) -> Void = { _ in }

@@ -3,6 +3,7 @@ import CephCommands
 import CephCommon
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import MonitorStore
 import NIOCore
 import TestClusters
@@ -16,7 +17,7 @@ import Testing
 final class ServiceBench {
     /// Collects proposals and waiters, in place of Paxos.
     final class Channel: ProposalChannel {
-        let state = Paxos.State.active
+        let state = PaxosState.active
         let lastCommitted: UInt64 = 0
         var proposals: [(changes: StoreTransaction, finisher: Waiters.Action)] = []
         var waiting: [Waiters.Action] = []

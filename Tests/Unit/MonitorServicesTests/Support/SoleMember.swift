@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import ConsensusTypes
 import TestClusters
 
 @testable import Consensus

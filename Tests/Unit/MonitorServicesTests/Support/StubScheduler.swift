@@ -1,4 +1,5 @@
 import Consensus
+import ConsensusTypes
 import TestClusters
 
 @testable import MonitorServices

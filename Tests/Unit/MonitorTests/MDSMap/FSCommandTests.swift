@@ -2,6 +2,7 @@ import CephCluster
 import CephEncoding
 import CephPlacement
 import Consensus
+import ConsensusTypes
 import MonitorStore
 import NIOCore
 import Testing

@@ -1,5 +1,6 @@
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import MonitorStore
 import Testing
 

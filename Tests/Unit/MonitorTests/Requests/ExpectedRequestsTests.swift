@@ -1,4 +1,5 @@
 import CephEncoding
+import ConsensusTypes
 import Testing
 
 @testable import CephCommands

@@ -3,6 +3,7 @@ import CephEncoding
 import CephMessages
 import CephPlacement
 import Consensus
+import ConsensusTypes
 import TestClusters
 import Testing
 

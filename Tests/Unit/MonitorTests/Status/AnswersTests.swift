@@ -1,5 +1,6 @@
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import Foundation
 import NIOCore
 import Testing

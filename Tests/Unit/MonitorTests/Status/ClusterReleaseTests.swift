@@ -1,4 +1,5 @@
 import CephEncoding
+import ConsensusTypes
 import MonitorStore
 import NIOCore
 import Testing

@@ -4,6 +4,7 @@ import CephEncoding
 import CephMessages
 import CephPlacement
 import Consensus
+import ConsensusTypes
 import MonitorStore
 import NIOCore
 import Testing

@@ -2,14 +2,17 @@ import CephCluster
 import CephEncoding
 import CephMessages
 import CephPlacement
+import ConsensusTypes
 import MonitorStore
 import Testing
 
 @testable import CephCommands
+@testable import ClusterRecovery
 @testable import Consensus
 @testable import Monitor
 @testable import MonitorServices
-@testable import StoreAnalysis
+@testable import StoreBlame
+@testable import StoreHistory
 
 @Suite struct RenewedBlocklistTests {
     private static func entry(seconds: Double) -> [String: CommandValue] {

@@ -2,6 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import MonitorHarness
 import Testing
 

@@ -1,8 +1,8 @@
 import CephCluster
 import CephEncoding
 import CephPlacement
-import Consensus
-import MonitorStore
+import ConsensusTypes
+import StoreModel
 
 /// Decides when blocklist entries end, and removes them then. An entry that was added again outlasts its time in the osdmap
 /// (`BlocklistRenewals`).

@@ -1,7 +1,7 @@
 import CephEncoding
 import CephMessages
 import CephPlacement
-import Consensus
+import ConsensusTypes
 
 /// Handles the boot message of an OSD: checks that the OSD may join, and marks it up.
 package struct OSDBootHandler: OSDMapComponent {

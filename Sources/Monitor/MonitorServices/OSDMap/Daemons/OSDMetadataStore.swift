@@ -1,8 +1,8 @@
 import CephCommon
 import CephEncoding
 import CephPlacement
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// The metadata that OSDs send when they boot, stored under `osd_metadata`.
 final class OSDMetadataStore: OSDMapComponent {

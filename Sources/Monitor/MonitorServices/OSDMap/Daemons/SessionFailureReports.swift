@@ -1,5 +1,5 @@
 import CephMessages
-import Consensus
+import ConsensusTypes
 
 /// The open failure reports of the OSDs that are connected to this monitor.
 ///

@@ -1,8 +1,8 @@
 import CephCommands
 import CephCommon
 import CephMessages
-import Consensus
-import MonitorStore
+import ConsensusTypes
+import StoreModel
 
 /// OSDs that have seen later epochs than the monitors have.
 private struct NewerOSDs {

@@ -1,8 +1,8 @@
 import CephCommon
 import CephMessages
-import Consensus
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// The OSD map epochs that a single monitor committed before any OSD had connected.
 ///

@@ -2,7 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephPlacement
-import Consensus
+import ConsensusTypes
 import NIOCore
 
 /// Builds the first OSD map of a new cluster.

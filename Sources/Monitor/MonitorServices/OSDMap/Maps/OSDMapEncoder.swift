@@ -1,9 +1,9 @@
 import CephCommon
 import CephEncoding
 import CephPlacement
-import Consensus
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// Completes the leader's pending changes, encodes them as a proposal, and verifies the proposal.
 final class OSDMapEncoder: OSDMapComponent {

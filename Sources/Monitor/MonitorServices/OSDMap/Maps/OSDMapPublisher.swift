@@ -1,7 +1,7 @@
 import CephEncoding
 import CephMessages
 import CephPlacement
-import Consensus
+import ConsensusTypes
 import NIOCore
 
 /// Sends OSD maps to subscribers, and in reply to requests.

@@ -2,7 +2,7 @@ import CephCommands
 import CephCommon
 import CephEncoding
 import CephPlacement
-import Consensus
+import ConsensusTypes
 
 /// Commands that set cluster-wide ratios, limits and required releases.
 struct OSDMapSettingCommands: OSDMapCommands {

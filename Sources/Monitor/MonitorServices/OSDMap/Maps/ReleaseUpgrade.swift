@@ -1,7 +1,7 @@
 import CephEncoding
 import CephPlacement
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// Converts the osdmap and its records, in the first epoch that requires a newer release.
 struct ReleaseUpgrade: OSDMapComponent {

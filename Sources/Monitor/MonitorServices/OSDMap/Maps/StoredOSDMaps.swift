@@ -2,9 +2,9 @@ import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
-import Consensus
-import MonitorStore
+import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// The stored epochs of the OSD map: reads, trims and prunes them.
 ///

@@ -2,7 +2,7 @@ import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
-import MonitorStore
+import StoreModel
 
 /// Tracks the PGs that OSDs have yet to create, under `osd_pg_creating`.
 ///

@@ -1,5 +1,5 @@
 import CephMessages
-import Consensus
+import ConsensusTypes
 
 /// Makes sustained changes share epochs. Every OSD must store each epoch, and none is trimmed until all PGs are clean.
 ///

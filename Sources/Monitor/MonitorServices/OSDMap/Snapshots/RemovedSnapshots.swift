@@ -1,8 +1,8 @@
 import CephEncoding
 import CephMessages
 import CephPlacement
-import MonitorStore
 import NIOCore
+import StoreModel
 
 /// Tracks removed snapshots. They are queued in the map until OSDs have purged them, then recorded under
 /// `osd_snap`.
