@@ -92,6 +92,7 @@ let package = Package(
         .plugin(name: "CommitPlugin", capability: .buildTool(), path: "tools/lib/commit-plugin"),
         .target(name: "BuildIdentity", path: "Sources/System/BuildIdentity", plugins: ["CommitPlugin"]),
         .target(name: "ByteText", path: "Sources/System/ByteText"),
+        .target(name: "ToolAdvice", dependencies: ["ByteText"], path: "Sources/System/ToolAdvice"),
         .target(
             name: "SystemSupport", dependencies: ["ByteText", "CLinux", system],
             path: "Sources/System/SystemSupport"),
@@ -120,14 +121,14 @@ let package = Package(
             dependencies: ["ByteText", "CCompression", "DatabaseReader", "SystemSupport", system],
             path: "Sources/Store/LevelDBWriter"),
         .target(
-            name: "StoreModel", dependencies: ["CephCommon", "CephEncoding", nio, system],
+            name: "StoreModel", dependencies: ["CephCommon", "CephEncoding", "ToolAdvice", nio, system],
             path: "Sources/Store/StoreModel", swiftSettings: uncheckedExclusivity),
         .target(
             name: "MonitorStore",
             dependencies: [
                 "ByteText", "CLevelDB", "CLevelDBFiles", "CLinux", "CRocksDB", "CRocksDBFiles",
                 "CWriteAheadLog", "CephCommon", "CephEncoding", "DatabaseReader", "LevelDBWriter",
-                "StoreModel", "SystemSupport", nio, system,
+                "StoreModel", "SystemSupport", "ToolAdvice", nio, system,
             ], path: "Sources/Store/MonitorStore", swiftSettings: uncheckedExclusivity),
         .target(
             name: "ClusterFounding",
@@ -140,16 +141,23 @@ let package = Package(
                 "StoreModel", nio,
             ], path: "Sources/Store/StoreContents"),
         .target(
+            name: "StoreCompaction",
+            dependencies: [
+                "ByteText", "CephCommon", "DatabaseReader", "MonitorStore", "SystemSupport", "ToolAdvice",
+                system,
+            ], path: "Sources/Store/StoreCompaction"),
+        .target(
             name: "StoreCheck",
             dependencies: [
                 "ByteText", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "CephTypes",
-                "ClusterFounding", "DatabaseReader", "MonitorStore", "StoreContents", nio,
+                "ClusterFounding", "DatabaseReader", "MonitorStore", "StoreCompaction", "StoreContents",
+                "SystemSupport", "ToolAdvice", nio,
             ], path: "Sources/Store/StoreCheck"),
         .target(
             name: "StoreEditing",
             dependencies: [
-                "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "ClusterFounding",
-                "MonitorStore", "StoreContents", nio,
+                "ByteText", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "ClusterFounding",
+                "MonitorStore", "StoreCheck", "StoreContents", "SystemSupport", "ToolAdvice", nio,
             ], path: "Sources/Store/StoreEditing"),
         .target(
             name: "StoreHistory",
@@ -167,14 +175,14 @@ let package = Package(
             name: "StoreUndelete",
             dependencies: [
                 "ByteText", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "CephTypes",
-                "StoreContents", "StoreHistory", "StoreModel", nio,
+                "StoreContents", "StoreHistory", "StoreModel", "ToolAdvice", nio,
             ], path: "Sources/Store/StoreUndelete"),
         .target(
             name: "ClusterArchive",
             dependencies: [
                 "ByteText", "CCompression", "COpenSSL", "CephAuth", "CephCluster", "CephCommon",
                 "CephEncoding", "CephTypes", "DatabaseReader", "MonitorStore", "StoreCheck", "StoreHistory",
-                "SystemSupport", nio,
+                "SystemSupport", "ToolAdvice", nio,
             ], path: "Sources/Store/ClusterArchive"),
         .target(
             name: "CephMessages",
@@ -185,13 +193,13 @@ let package = Package(
             path: "Sources/Ceph/CephAuth", swiftSettings: uncheckedExclusivity),
         .target(
             name: "ConsensusTypes",
-            dependencies: ["CephCluster", "CephCommon", "CephEncoding", "StoreModel", nio],
+            dependencies: ["CephCluster", "CephCommon", "CephEncoding", "StoreModel", "ToolAdvice", nio],
             path: "Sources/Monitor/ConsensusTypes"),
         .target(
             name: "Consensus",
             dependencies: [
                 "CephCluster", "CephCommon", "CephEncoding", "CephMessages", "ConsensusTypes", "StoreModel",
-                deque, nio,
+                "ToolAdvice", deque, nio,
             ], path: "Sources/Monitor/Consensus", exclude: ["quorum.pml"]),
         .target(
             name: "CephCommands",
@@ -201,14 +209,15 @@ let package = Package(
             name: "MonitorServices",
             dependencies: [
                 "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
-                "CephPlacement", "CephTypes", "ClusterFounding", "ConsensusTypes", "StoreModel", deque, nio,
+                "CephPlacement", "CephTypes", "ClusterFounding", "ConsensusTypes", "StoreModel", "ToolAdvice",
+                deque, nio,
             ], path: "Sources/Monitor/MonitorServices"),
         .target(
             name: "Monitor",
             dependencies: [
                 "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
                 "CephPlacement", "CephTypes", "Consensus", "ConsensusTypes", "MonitorServices", "StoreModel",
-                deque, nio,
+                "ToolAdvice", deque, nio,
             ], path: "Sources/Monitor/Monitor"),
         .target(
             name: "StatusPage",
@@ -226,28 +235,29 @@ let package = Package(
             dependencies: [
                 "ByteText", "CTLS", "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement",
                 "ClusterArchive", "Monitor", "MonitorStore", "StatusPage", "StoreContents", "StoreHistory",
-                "SystemSupport", "WebPort", nio, nioConcurrency, nioPosix,
+                "SystemSupport", "ToolAdvice", "WebPort", nio, nioConcurrency, nioPosix,
             ], path: "Sources/Operations/ClusterWatch"),
         .target(
             name: "ClusterPlan",
             dependencies: [
                 "ByteText", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephPlacement",
                 "CephTypes", "ConsensusTypes", "Monitor", "MonitorServices", "StoreContents", "StoreHistory",
-                "StoreModel", "SystemSupport", nio,
+                "StoreModel", "SystemSupport", "ToolAdvice", nio,
             ], path: "Sources/Operations/ClusterPlan"),
         .target(
             name: "ClusterClient",
             dependencies: [
                 "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
-                "CephPlacement", "ClusterArchive", "Messenger", "MonitorStore", "SystemSupport", nio,
-                nioPosix, system,
+                "CephPlacement", "ClusterArchive", "Messenger", "MonitorStore", "SystemSupport", "ToolAdvice",
+                nio, nioPosix, system,
             ], path: "Sources/Operations/ClusterClient"),
         .target(
             name: "ClusterDoctor",
             dependencies: [
                 "ByteText", "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephMessages",
                 "ClusterClient", "ClusterRecovery", "ConsensusTypes", "DatabaseReader", "Messenger",
-                "MonitorStore", "StoreCheck", "StoreContents", "StoreEditing", "SystemSupport", nio, nioPosix,
+                "MonitorStore", "StoreCheck", "StoreContents", "StoreEditing", "SystemSupport", "ToolAdvice",
+                nio, nioPosix,
             ], path: "Sources/Operations/ClusterDoctor"),
         .target(
             name: "ClusterReaders",
@@ -281,13 +291,13 @@ let package = Package(
                 "ByteText", "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephInstallation",
                 "CephPlacement", "CephTypes", "ClusterArchive", "ClusterFounding", "DatabaseReader",
                 "Messenger", "Monitor", "MonitorStore", "StoreCheck", "StoreContents", "StoreEditing",
-                "StoreUndelete", "SystemSupport", nio, nioPosix,
+                "StoreUndelete", "SystemSupport", "ToolAdvice", nio, nioPosix,
             ], path: "Sources/Operations/ClusterRecovery"),
         .target(
             name: "StoreGrowth",
             dependencies: [
                 "ByteText", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "Monitor",
-                "MonitorServices", "MonitorStore", "StoreContents", "StoreModel", nio,
+                "MonitorServices", "MonitorStore", "StoreContents", "StoreModel", "ToolAdvice", nio,
             ], path: "Sources/Operations/StoreGrowth"),
         .target(
             name: "MonitorDaemon",
@@ -296,7 +306,7 @@ let package = Package(
                 "CephCommands", "CephCommon", "CephEncoding", "CephInstallation", "CephMessages",
                 "CephPlacement", "ClusterFounding", "Consensus", "ConsensusTypes", "DatabaseReader",
                 "Messenger", "Monitor", "MonitorServices", "MonitorStore", "StatusPage", "StoreCheck",
-                "SystemSupport", "WebPort", deque, heap, nio, nioConcurrency, nioPosix, system,
+                "SystemSupport", "ToolAdvice", "WebPort", deque, heap, nio, nioConcurrency, nioPosix, system,
             ], path: "Sources/Monitor/MonitorDaemon"),
         .executableTarget(
             name: "swift-ceph-mon", dependencies: ["CTCMalloc", "MonitorDaemon", "SystemSupport"],
@@ -331,8 +341,9 @@ let package = Package(
                 "CephEncoding", "CephPlacement", "CephTypes", "ClusterArchive", "ClusterFounding",
                 "ClusterPlan", "ClusterRecovery", "ClusterWatch", "Consensus", "ConsensusTypes",
                 "DatabaseReader", "Messenger", "Monitor", "MonitorStore", "SeededRandom", "StatusPage",
-                "StoreBlame", "StoreCheck", "StoreContents", "StoreEditing", "StoreGrowth", "StoreHistory",
-                "StoreUndelete", "SystemSupport", "WebPort", argumentParser, nio, system,
+                "StoreBlame", "StoreCheck", "StoreCompaction", "StoreContents", "StoreEditing", "StoreGrowth",
+                "StoreHistory", "StoreUndelete", "SystemSupport", "ToolAdvice", "WebPort", argumentParser,
+                nio,
             ], path: "Sources/Programs/monstore-tool"),
         .target(name: "CountedMalloc", path: "tools/dev/counted-malloc"),
         .executableTarget(
@@ -438,7 +449,7 @@ let package = Package(
                 "CephMessages", "CephPlacement", "ClusterRecovery", "Consensus", "ConsensusTypes",
                 "DamagedStores", "Monitor", "MonitorHarness", "MonitorServices", "MonitorStore",
                 "SeededRandom", "StoreCheck", "StoreContents", "StoreEditing", "StoreUndelete",
-                "TestClusters", "TestSupport", nio,
+                "TestClusters", "TestSupport", "ToolAdvice", nio,
             ], path: "Tests/Unit/ClusterRecoveryTests"),
         .testTarget(
             name: "ClusterArchiveTests",
@@ -457,7 +468,7 @@ let package = Package(
             dependencies: [
                 "CRocksDB", "CephCluster", "CephEncoding", "CephPlacement", "ClusterArchive", "DamagedStores",
                 "DatabaseReader", "MonitorStore", "SeededRandom", "SystemSupport", "TestSupport",
-                "monstore-tool", nio,
+                "ToolAdvice", "monctl", "monstore-tool", argumentParser, nio,
             ], path: "Tests/Integration/MonstoreToolTests"),
         .testTarget(
             name: "CephMessagesTests",

@@ -1,9 +1,16 @@
-/// The reason why a monitor does not start on a store.
-package struct MonitorStartError: Error, CustomStringConvertible {
-    package let description: String
+import ToolAdvice
 
-    package init(_ reason: String) {
-        description = "\(reason); `monstore-tool PATH check` lists all problems in the store"
+/// The reason why a monitor does not start on a store.
+package struct MonitorStartError: ToolFailure, CustomStringConvertible {
+    private let reason: String
+
+    package init(_ reason: String) { self.reason = reason }
+
+    package var description: String { message(for: nil) }
+    package var exitStatus: ExitStatus { .corrupt }
+
+    package func message(for path: String?) -> String {
+        "\(reason); `\(ToolCommand.check.on(path))` lists all problems in the store"
     }
 
     /// Rejects a version that is close to overflowing. Versions grow by one, so such a number means

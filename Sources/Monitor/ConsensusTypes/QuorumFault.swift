@@ -1,3 +1,5 @@
+import ToolAdvice
+
 /// A cause that keeps a monitor out of the quorum, and that a monitor can know. The raw values appear in JSON.
 package enum QuorumFault: String, Sendable {
     case addressLost = "address_lost"
@@ -29,12 +31,12 @@ package enum QuorumFault: String, Sendable {
     package var advice: String {
         switch self {
         case .addressLost:
-            "if the host was renumbered, run 'monstore-tool DATA_DIRECTORY monmap --move a=ADDRESS --move b=…' on each stopped monitor's store, naming all monitors; if the address is translated (NAT), give the local address with --public-bind-addr"
+            "if the host was renumbered, run '\(ToolCommand.moveInMonMap.on("DATA_DIRECTORY"))' on each stopped monitor's store, naming all monitors; if the address is translated (NAT), give the local address with --public-bind-addr"
         case .otherCluster: "compare fsid and mon_host"
         case .secondCluster:
-            "compare the stores with 'monstore-tool DATA_DIRECTORY summary', stop the monitors of the unwanted cluster, and start them with --force-sync --yes-i-really-mean-it, which discards their stores"
+            "compare the stores with '\(ToolCommand.summary.on("DATA_DIRECTORY"))', stop the monitors of the unwanted cluster, and start them with --force-sync --yes-i-really-mean-it, which discards their stores"
         case .storeCorrupt:
-            "replace the store if the other monitors have a quorum; otherwise run 'monstore-tool recover --dry-run'"
+            "replace the store if the other monitors have a quorum; otherwise run '\(ToolCommand.planRecovery)'"
         case .wrongKey: "give all monitors the same keyring in their data directories"
         case .oldRelease: "upgrade it"
         case .diskSlow: "find what else uses the disk, or replace the disk"

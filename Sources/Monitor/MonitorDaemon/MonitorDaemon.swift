@@ -12,6 +12,7 @@ import NIOCore
 import NIOPosix
 import SystemPackage
 import SystemSupport
+import ToolAdvice
 
 /// A running monitor with its store, its loop, its network, and its admin and metrics sockets.
 package final class MonitorDaemon: @unchecked Sendable {
@@ -332,7 +333,7 @@ package final class MonitorDaemon: @unchecked Sendable {
         guard store.counters.engine == .leveldb else { return note("the store uses RocksDB") }
         note(
             "the store uses LevelDB, which ceph-mon 17 and later cannot open; to switch to them, convert it first "
-                + "(monstore-tool \(configuration.dataDirectory) convert --to rocksdb)")
+                + "(\(ToolCommand.convertToRocksDB.on(configuration.dataDirectory)))")
     }
 
     func note(_ line: String) { log.note(line) }

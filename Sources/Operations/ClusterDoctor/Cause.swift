@@ -1,4 +1,5 @@
 import ConsensusTypes
+import ToolAdvice
 
 /// A cause that `monctl doctor` can name, or a symptom that it has seen.
 struct Cause: Equatable, Sendable {
@@ -63,7 +64,7 @@ extension Cause {
         code: "sync_pending", text: "would erase its store at its next start",
         advice:
             "do not start it before the other monitors have a quorum; if they cannot form one, run "
-            + "'monstore-tool recover --dry-run'")
+            + "'\(ToolCommand.planRecovery)'")
     static let healthError = Cause(
         code: "health_error", text: "has a health error",
         advice: "follow the details above, or look the code up in docs/operating/health.md")
@@ -72,7 +73,7 @@ extension Cause {
         advice: "remove this obstacle, and start the monitor")
     static let notRunning = Cause(
         code: "not_running", text: "is not running",
-        advice: "start it; if it exits again, run 'monctl doctor' on its host, and read its log")
+        advice: "start it; if it exits again, run '\(ToolCommand.doctor)' on its host, and read its log")
     static let unresponsive = Cause(
         code: "unresponsive", text: "does not respond",
         advice: "check the load, the disk and the monitor's log on its host")
@@ -92,13 +93,13 @@ extension Cause {
         code: "port_filtered", text: "has a firewall that drops connections", advice: openPorts)
     static let portRejected = Cause(
         code: "port_rejected", text: "has its connections rejected",
-        advice: "run 'monctl doctor' on its host to see whether it runs; if it does, \(openPorts)")
+        advice: "run '\(ToolCommand.doctor)' on its host to see whether it runs; if it does, \(openPorts)")
     static let oneProtocol = Cause(
         code: "one_protocol", text: "is reachable with only one protocol", advice: openPorts)
     static let oneDirection = Cause(
         code: "one_direction", text: "is in the quorum, but cannot be reached from this host",
         advice:
-            "run 'monctl doctor' on its host; if that finds nothing, check the firewalls and routes in between"
+            "run '\(ToolCommand.doctor)' on its host; if that finds nothing, check the firewalls and routes in between"
     )
     static let largePackets = Cause(
         code: "large_packets", text: "loses large packets",
@@ -106,7 +107,7 @@ extension Cause {
     static let brokenPath = Cause(
         code: "broken_path", text: "does not reach another monitor",
         advice:
-            "run 'monctl doctor' on these monitors' hosts, which tests firewall, routes, MTU and keys; "
+            "run '\(ToolCommand.doctor)' on these monitors' hosts, which tests firewall, routes, MTU and keys; "
             + "if it finds none at fault, compare their auth_ and ms_ options")
 }
 
@@ -125,7 +126,7 @@ extension Cause {
         advice: "give mon_initial_members the names with which the monitors are started, and restart them")
     static let otherMonMap = Cause(
         code: "other_monmap", text: "has a different monmap",
-        advice: "keep all stores, and see what each has with 'monstore-tool DATA_DIRECTORY compare OTHER'")
+        advice: "keep all stores, and see what each has with '\(ToolCommand.compare.on("DATA_DIRECTORY"))'")
     static let retired = Cause(
         code: "retired", text: "was removed from the monmap",
         advice:
@@ -154,7 +155,7 @@ extension Cause {
 /// The symptoms.
 extension Cause {
     private static let readOn =
-        "read what the monitors have logged; if this lasts, run 'monctl doctor' as root on each monitor's host"
+        "read what the monitors have logged; if this lasts, run '\(ToolCommand.doctor)' as root on each monitor's host"
 
     static let noQuorum = Cause(code: "no_quorum", text: "shows no quorum", advice: readOn)
     static let outOfQuorum = Cause(code: "out_of_quorum", text: "is outside the quorum", advice: readOn)
@@ -165,7 +166,8 @@ extension Cause {
     static let commandFailed = Cause(
         code: "command_failed", text: "cannot run 'ceph status'",
         advice:
-            "run 'monctl doctor' on another host, which shows whether this host or the monitors are at fault")
+            "run '\(ToolCommand.doctor)' on another host, which shows whether this host or the monitors are at fault"
+    )
 }
 
 /// A cause with its evidence.

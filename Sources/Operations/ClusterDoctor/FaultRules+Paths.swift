@@ -1,5 +1,6 @@
 import CephEncoding
 import SystemSupport
+import ToolAdvice
 
 /// The rules for the network: between monitors by their own reports, and from this host by port probes.
 extension FaultRules {
@@ -53,7 +54,7 @@ extension FaultRules {
         else { return nil }
         return QuorumFinding(
             first.cause,
-            "\(first.evidence). The paths to \(faults.count) monitors fail alike; 'monctl doctor' on one of their hosts "
+            "\(first.evidence). The paths to \(faults.count) monitors fail alike; '\(ToolCommand.doctor)' on one of their hosts "
                 + "shows whether this host or all of them are at fault",
             summary: "this host, or each of the other monitors, \(first.cause.text)")
     }
@@ -137,7 +138,7 @@ extension FaultRules {
             return QuorumFinding(
                 .notRunning,
                 "\(port) refuses connections. A firewall or a monitor at another address would look the same; "
-                    + "'monctl doctor' on its host tells them apart")
+                    + "'\(ToolCommand.doctor)' on its host tells them apart")
         }
         return QuorumFinding(
             .notRunning,

@@ -26,7 +26,7 @@ package struct HostFacts: Sendable {
     private var overrides: [(name: String, value: String)] = []
 
     /// The facts that any client has.
-    package init(_ client: MonClientConfiguration, monitors: [LocalMonitor] = []) {
+    init(_ client: MonClientConfiguration, monitors: [LocalMonitor] = []) {
         (self.client, self.monitors) = (client, monitors)
     }
 

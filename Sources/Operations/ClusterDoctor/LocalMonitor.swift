@@ -9,6 +9,7 @@ import StoreCheck
 import StoreContents
 import StoreEditing
 import SystemSupport
+import ToolAdvice
 
 /// A monitor's data directory on this host.
 struct LocalMonitor: Sendable {
@@ -130,7 +131,8 @@ struct LocalMonitor: Sendable {
     mutating func note(check condition: StoreCondition?) {
         guard let condition else {
             return unexamined.append(
-                "the store of mon.\(name), which was not checked in time; run 'monstore-tool \(path) check'")
+                "the store of mon.\(name), which was not checked in time; run '\(ToolCommand.check.on(path))'"
+            )
         }
         self.condition = condition
         faults += condition.faults

@@ -1,6 +1,7 @@
 import ByteText
 import CephCommon
 import CephEncoding
+import ToolAdvice
 
 /// The state of each monitor, and why any is out of the quorum, as far as this host can find out.
 ///
@@ -87,8 +88,13 @@ package struct MonitorDiagnosis: Sendable {
             separator: "\n")
     }
 
+    /// Examines the monitors quickly, and returns their ``summary``.
+    package static func summary(for client: MonClientConfiguration) async -> [String] {
+        await MonitorDiagnosis(HostFacts(client), isThorough: false).summary
+    }
+
     /// The monitors and the most likely cause, for an error message.
-    package var summary: [String] {
+    var summary: [String] {
         (monitorLines + findings.indices.prefix(1).flatMap(lines(ofFinding:))).map(\.onOneLine)
     }
 
@@ -165,7 +171,7 @@ package struct MonitorDiagnosis: Sendable {
         if rules.health == nil {
             parts.append("the health checks and the cluster log, which no quorum has sent")
         }
-        parts += part("the files, logs and outgoing connections", "; run 'monctl doctor' there") {
+        parts += part("the files, logs and outgoing connections", "; run '\(ToolCommand.doctor)' there") {
             $0.local == nil
         }
         parts += part("the address", ", which only other hosts may be able to reach") {

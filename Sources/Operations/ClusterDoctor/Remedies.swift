@@ -1,6 +1,7 @@
 import ByteText
 import ClusterRecovery
 import SystemSupport
+import ToolAdvice
 
 /// The next step for each finding. Offline edits of a monmap or a store are advised only here, and only without a live quorum.
 ///
@@ -44,10 +45,10 @@ struct Remedies: Sendable {
         let moves = (cluster.monmap?.mons ?? []).map { "--move \($0.name)=ADDRESS" }.joined(separator: " ")
         let change =
             cluster.hasLiveQuorum
-            ? "If the address has changed for good, change it through the quorum, with 'monctl move-monitors', or by "
+            ? "If the address has changed for good, change it through the quorum, with '\(ToolCommand.moveMonitors)', or by "
                 + "removing the monitor and adding it again. Edit no store while the quorum lives"
             : "If the hosts were renumbered and 'ceph mon stat' shows a quorum on none of them, stop the monitors, and run "
-                + "this on each of their stores, with every monitor's present address: monstore-tool DATA_DIRECTORY monmap \(moves)"
+                + "this on each of their stores, with every monitor's present address: \(ToolCommand.editMonMap.on("DATA_DIRECTORY")) \(moves)"
         return
             "give its host the address back. \(change). If the address is translated (NAT), give the local address "
             + "with --public-bind-addr"
@@ -69,11 +70,11 @@ struct Remedies: Sendable {
             ? "" : "replace the store once the other monitors have a quorum. If they cannot form one, "
         guard isFull(monitor) else {
             return
-                "\(others)keep the monitor stopped and run '\(tool(monitor)) repair', or 'monstore-tool recover --dry-run'"
+                "\(others)keep the monitor stopped and run '\(ToolCommand.repair.on(path(monitor)))', or '\(ToolCommand.planRecovery)'"
         }
-        let copy = "OTHER_DISK/\(Escape.shellWord(monitor.title)).repaired"
+        let copy = "OTHER_DISK/\(monitor.title).repaired"
         return
-            "\(others)run '\(tool(monitor)) repair --into \(copy)' and then '\(tool(monitor)) repair --use \(copy)', "
+            "\(others)run '\(ToolCommand.repairInto.on(path(monitor), with: copy))' and then '\(ToolCommand.useRepairedCopy.on(path(monitor), with: copy))', "
             + "where OTHER_DISK is a directory on another file system"
     }
 
@@ -84,9 +85,9 @@ struct Remedies: Sendable {
         {
             return "First follow the steps for the corrupt store"
         }
-        let compact = "'\(tool(monitor)) compact'"
+        let compact = "'\(ToolCommand.compact.on(path(monitor)))'"
         guard monitor.local?.condition == nil else { return "Run \(compact) while the monitor is stopped" }
-        let check = "run '\(tool(monitor)) check', and if that finds no error, \(compact)"
+        let check = "run '\(ToolCommand.check.on(path(monitor)))', and if that finds no error, \(compact)"
         guard monitor.local?.isRunning != true else { return "With the monitor stopped, \(check)" }
         return "First \(check). If it finds one, \(corruptionAdvice(monitor))"
     }
@@ -95,9 +96,7 @@ struct Remedies: Sendable {
         monitor.local?.faults.contains { $0.cause == .diskFull } ?? false
     }
 
-    private func tool(_ monitor: ObservedMonitor) -> String {
-        "monstore-tool \(monitor.local.map { Escape.shellWord($0.path) } ?? "DATA_DIRECTORY")"
-    }
+    private func path(_ monitor: ObservedMonitor) -> String { monitor.local?.path ?? "DATA_DIRECTORY" }
 
     // MARK: Commands
 

@@ -5,6 +5,7 @@ import Glibc
 import MonitorStore
 import StoreContents
 import SystemSupport
+import ToolAdvice
 
 /// Recovers a cluster that has lost all its monitors, by giving one monitor on this host a new store.
 ///
@@ -95,7 +96,7 @@ package final class Recovery {
             profile.monMap.flatMap { Deployment.member(ofDirectory: path, in: $0) } != nil
         }.max { $0.1.lastCommitted < $1.1.lastCommitted }
         guard let newest else {
-            throw RecoveryError(
+            throw ToolError(
                 .usage,
                 "cannot choose the monitor to recover: no usable monitor data directory was found on this host; pass "
                     + "--into /var/lib/ceph/mon/ceph-NAME, and --members NAME=ADDRESS if the address is new")
@@ -142,7 +143,7 @@ package final class Recovery {
         let isBundle = RemoteHosts.isTarFile(path)
         let more = HostSearch(given: isBundle ? try remote.unpack(path, from: path) : path)
         guard more.isEmpty else { return found.add(more) }
-        throw RecoveryError(
+        throw ToolError(
             .noInput,
             "cannot use \(path): found no monitor store, backup, archive, OSD or keyring there; "
                 + (SnapshotSeries.alternatives(to: path) ?? "check the path")
@@ -153,7 +154,7 @@ package final class Recovery {
         if let directory = try? MonitorDirectory(path: target.path),
             let holder = try StoreHolder.find(of: directory.database)
         {
-            throw RecoveryError(
+            throw ToolError(
                 .inUse,
                 "cannot recover \(target.path): in use by \(holder). If `ceph -s` works, no recovery is needed; "
                     + "otherwise stop the monitor first")
@@ -186,7 +187,7 @@ package final class Recovery {
             let host = HostCluster(of: target.path, root: settings.root), host.fsid != fsid,
             let name = names.first
         else { return }
-        throw RecoveryError(
+        throw ToolError(
             .refused,
             "nothing written: the readable sources belong to cluster \(fsid), but \(host.witness) names cluster \(host.fsid). "
                 + "Add a store, a backup or the OSDs of \(host.fsid); or, to recover \(fsid), add \(Escape.shellWord("--side=\(name)"))"
@@ -194,13 +195,13 @@ package final class Recovery {
     }
 
     /// Asks the old monitors' addresses, and those in this host's configuration.
-    /// - Throws: ``RecoveryError`` if the cluster has a quorum.
+    /// - Throws: ``ToolError`` if the cluster has a quorum.
     package func requireNoQuorum(_ plan: Plan) throws {
         let configured = HostCluster.monitors(of: plan.contents.rescue.osdMap.fsid, root: settings.root)
         guard let member = try LiveQuorum(of: plan.contents, configured: configured).findMember() else {
             return
         }
-        throw RecoveryError(
+        throw ToolError(
             .inUse,
             "cannot recover while the cluster has a quorum: \(member) is in one, and this monitor would start a second cluster. "
                 + "If that quorum has your data, replace the lost monitors (docs/operating/add-and-remove.md); otherwise stop all monitors first"

@@ -2,6 +2,7 @@ import ClusterArchive
 import MonitorStore
 import NIOCore
 import NIOPosix
+import ToolAdvice
 import WebPort
 
 /// Serves the timeline page of an archive without a follower.
@@ -13,7 +14,8 @@ package final class ArchiveSite: Sendable {
     package init(_ location: ArchiveLocation, log: @escaping @Sendable (String) -> Void) throws {
         guard try location.open().firstTime != nil else {
             throw StoreError(
-                .notAStore, "\(location.path) has no full copy yet; 'monctl follow' makes the first one")
+                .notAStore,
+                "\(location.path) has no full copy yet; '\(ToolCommand.follow)' makes the first one")
         }
         pages = ArchivePages(location, live: nil, rendering: group.next(), reading: group.next(), log: log)
     }

@@ -1,11 +1,12 @@
 import CephCommon
+import ToolAdvice
 
 /// One reason why a store is larger than a healthy one.
 package struct GrowthReason: Equatable, Sendable {
     /// The finding, with its evidence.
     package let sentence: String
     /// The next step, in which `PATH` stands for the store.
-    package let advice: String
+    package let advice: Advice
     /// The bytes of keys and values that the step removes; nil if no step is known to remove any.
     package let freedBytes: UInt64?
     /// The prefix from which the step removes them; nil for values that are deleted already.

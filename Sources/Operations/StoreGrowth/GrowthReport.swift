@@ -2,6 +2,7 @@ import CephCommon
 import Monitor
 import MonitorServices
 import StoreModel
+import ToolAdvice
 
 /// Explains the size of a store: what holds the oldest version of each service, and why the store is larger than a healthy one.
 ///
@@ -77,7 +78,7 @@ package struct GrowthReport {
             sentence:
                 "\(CephUnits.bytes(dead)) of \(CephUnits.bytes(size)) is reclaimable: overwritten and deleted values",
             advice:
-                "stop the monitor and run `monstore-tool PATH compact`, or run `ceph tell mon.NAME compact`",
+                "stop the monitor and run `\(ToolCommand.compact)`, or run `ceph tell mon.NAME compact`",
             freedBytes: dead, prefix: nil)
     }
 }

@@ -16,8 +16,8 @@ enum LargeConfigKeys {
         return GrowthReason(
             sentence: "config-keys use \(CephUnits.bytes(bytes)); the largest share is under "
                 + "'\(owner)' (\(CephUnits.bytes(size)))",
-            advice: "find out what uses these keys (usually a manager module), then remove "
-                + "unneeded ones with `ceph config-key rm`",
+            advice:
+                "find out what uses these keys (usually a manager module), then remove unneeded ones with `ceph config-key rm`",
             freedBytes: size, prefix: StorePrefix.configKeys)
     }
 

@@ -4,6 +4,7 @@ import CephPlacement
 import Monitor
 import MonitorServices
 import StoreModel
+import ToolAdvice
 
 /// The reasons why the monitors have kept osdmaps that a clean cluster would have trimmed.
 ///
@@ -63,11 +64,11 @@ struct OSDMapHold {
     }
 
     /// Whatever the store shows, a cause that it does not record may hold the maps too.
-    private var advice: String {
+    private var advice: Advice {
         let search =
             "look for mon_min_osdmap_epochs in the monitors' ceph.conf, and for the pool or OSD with the oldest epoch in "
             + "`ceph report | jq .osdmap_clean_epochs`"
-        guard !causes.isEmpty else { return (needsManager ? "start a manager; " : "") + search }
+        guard !causes.isEmpty else { return needsManager ? "start a manager; \(search)" : "\(search)" }
         let steps = causes.map(\.step).joined(separator: "; ")
         return "\(steps); if the monitors do not trim within ten minutes after that, \(search)"
     }

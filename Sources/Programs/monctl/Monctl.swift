@@ -118,5 +118,5 @@ extension ClientCallbacks {
     /// Prints messages on stderr, and defers stop signals during a full copy.
     static let standard = ClientCallbacks(
         report: { Terminal.note($0) }, deferStop: { DeferredStop() },
-        diagnose: { await MonitorDiagnosis(HostFacts($0), isThorough: false).summary })
+        diagnose: { await MonitorDiagnosis.summary(for: $0) })
 }

@@ -10,12 +10,24 @@ import StoreHistory
 import SystemSupport
 
 /// Opens archives according to the global options `--at` and `--archive-key`.
-enum ArchiveOptions {
+final class ArchiveOptions {
     /// The value of `--at`.
-    private static var typed: String? { StoreSettings.shared.archiveTime }
+    let typed: String?
+    private let keyPath: String?
+    /// The notes that were printed. A command may open its store several times.
+    private var notes: Set<String> = []
+
+    init(time: String?, keyPath: String?) {
+        typed = time
+        self.keyPath = keyPath
+    }
+
+    func noteOnce(_ text: String) {
+        if notes.insert(text).inserted { Terminal.note(text) }
+    }
 
     /// - Throws: `ValidationError` if the value of `--at` is not a time.
-    static func validate() throws {
+    func validate() throws {
         guard let typed, HistoryTime(typed) == nil else { return }
         throw ValidationError(
             "invalid --at '\(typed)': expected a time such as '2026-12-22 14:05' or 'yesterday 18:00' (UTC, unless it has an "
@@ -23,38 +35,38 @@ enum ArchiveOptions {
     }
 
     /// Opens an archive with the key from `--archive-key`.
-    static func archive(_ path: String) throws -> Archive {
+    func archive(_ path: String) throws -> Archive {
         // By default, malloc moves blocks as large as frames into its heap, which then fragments by several frames.
         _ = mallopt(M_MMAP_THRESHOLD, 4 << 20)
-        let secret = try secret
+        let secret = try self.secret
         if let warning = secret?.warning(forArchive: path) { Terminal.note(warning) }
         return try Archive(path: path, secret: secret)
     }
 
     /// Returns the path and key of an archive, with which several threads can open it.
-    static func location(_ path: String) throws -> ArchiveLocation { ArchiveLocation(path, try secret) }
+    func location(_ path: String) throws -> ArchiveLocation { ArchiveLocation(path, try secret) }
 
     /// The contents of `--archive-key`.
-    static var secret: ArchiveKeys.Secret? { get throws { try keyFile.get() } }
+    var secret: ArchiveKeys.Secret? { get throws { try keyFile.get() } }
 
     /// The file is read only once, because it may be a pipe.
-    private static let keyFile = Result {
-        try StoreSettings.shared.archiveKey.map { ArchiveKeys.Secret(contents: try FileBytes.read($0)) }
+    private lazy var keyFile = Result {
+        try keyPath.map { ArchiveKeys.Secret(contents: try FileBytes.read($0)) }
     }
 
     /// The state of an archive at the time of `--at`, or its newest one.
-    static func open(_ path: String) throws -> ArchivedStore { try open(path, at: nil) }
+    func open(_ path: String) throws -> ArchivedStore { try open(path, at: nil) }
 
     /// - Parameter time: a time as the user typed it; nil stands for `--at`.
-    static func open(_ path: String, at time: String?) throws -> ArchivedStore {
+    func open(_ path: String, at time: String?) throws -> ArchivedStore {
         try state(of: path, at: time).state.store
     }
 
     /// Finds a state, and warns if it may not be the requested one.
-    static func state(of path: String, at text: String? = nil) throws -> (
+    func state(of path: String, at text: String? = nil) throws -> (
         archive: Archive, state: Archive.State
     ) {
-        let archive = try archive(path)
+        let archive = try self.archive(path)
         let time = try (text ?? typed).flatMap(HistoryTime.init)?.moment(beforeLast: archive.lastCommit?.time)
         let state = try archive.state(at: time)
         if let time {
@@ -65,7 +77,7 @@ enum ArchiveOptions {
         return (archive, state)
     }
 
-    static func warnIfAfterEnd(_ time: UTime, of archive: Archive) throws {
+    func warnIfAfterEnd(_ time: UTime, of archive: Archive) throws {
         guard let end = try archive.lastCommit?.time, time.seconds > end.seconds else { return }
         Terminal.note(
             "\(archive.path) ends at \(end.toTheSecond) UTC, before \(time.toTheSecond); any later changes are not in it"
@@ -73,20 +85,22 @@ enum ArchiveOptions {
     }
 
     /// Rejects `--at` for a command that shows all times.
-    static func refuse(with option: String) throws {
+    func refuse(with option: String) throws {
         if typed != nil { throw ValidationError("--at cannot be combined with \(option)") }
     }
 
     /// Returns the time that `--at` selects, or nil if the option is absent or the path is neither an archive nor a backup.
-    static func time(in path: String) throws -> UTime? {
+    func time(in path: String) throws -> UTime? {
         guard let typed else { return nil }
-        if BackupStore.canOpen(path) { return try SnapshotOptions.choose(from: path)?.snapshot.time }
+        if BackupStore.canOpen(path) {
+            return try SnapshotOptions(archives: self).choose(from: path)?.snapshot.time
+        }
         guard Archive.isArchive(path) else { return nil }
         return try HistoryTime(typed)?.moment(beforeLast: archive(path).lastCommit?.time)
     }
 
     /// Rejects `--at` for a store, which has only one state.
-    static func refuse(for path: String) throws {
+    func refuse(for path: String) throws {
         guard typed != nil else { return }
         throw ValidationError(
             "--at requires an archive or a backup, and \(path) is neither; 'ask --at-paxos-version N' queries "

@@ -59,6 +59,7 @@ struct CephArguments {
         output = try OutputOption(takingFrom: &words)
         normalized = words + operands
         store.path = words.count > 1 ? words[1] : nil
+        store.archives = ArchiveOptions(time: archiveTime, keyPath: archiveKey)
     }
 
     /// Removes the operands of `set` or `rm` if one begins with a dash, and returns them after a `--`.
@@ -76,6 +77,10 @@ struct CephArguments {
 
     /// `--mon-store-path`
     private var path: String?
+    /// `--at`
+    private var archiveTime: String?
+    /// `--archive-key`
+    private var archiveKey: String?
 
     private mutating func takeOption(
         _ word: String, _ rest: inout ArraySlice<String>, beforePath: Bool
@@ -95,8 +100,8 @@ struct CephArguments {
         // This tool never fetches configuration from the monitors.
         case "no_mon_config" where given == nil: break
         case "mon_store_path": path = try value()
-        case "at": store.archiveTime = try value()
-        case "archive_key": store.archiveKey = try value()
+        case "at": archiveTime = try value()
+        case "archive_key": archiveKey = try value()
         case "mon_keyvaluedb" where given != nil:
             guard let engine = StoreEngine(rawValue: try value()) else {
                 throw ValidationError("\(word): expected leveldb or rocksdb")
@@ -129,42 +134,5 @@ struct CephArguments {
 extension MonstoreTool {
     static var commandNames: [String] {
         configuration.groupedSubcommands.flatMap(\.subcommands).map { $0._commandName }
-    }
-}
-
-/// The global options from the command line, set once before a command runs.
-struct StoreSettings {
-    nonisolated(unsafe) static var shared = StoreSettings()
-
-    /// The path of the store, as the user gave it.
-    var path: String?
-    /// Whether prefixes and keys on the command line are URL-escaped, as for ceph-kvstore-tool.
-    /// ceph-monstore-tool's `get-key` and `remove-key` take them literally.
-    var keysAreEscaped = true
-    /// `--at`: the point in time to read from an archive.
-    var archiveTime: String?
-    /// `--archive-key`: the key file for an encrypted archive.
-    var archiveKey: String?
-    /// `--leveldb_…`, `--rocksdb_…`
-    var givenOptions: [(name: String, value: String)] = []
-    /// The database options, including the given ones.
-    var options = StoreOptions(rewriting: nil)
-    /// `--mon-keyvaluedb`: the engine of new stores. Nil leaves the choice to the command.
-    var engineOfNew: StoreEngine?
-    /// Ceph's general options, which override `ceph.conf`. Most concern logging and daemons, and have no
-    /// effect on this tool.
-    var general: [(name: String, value: String)] = []
-
-    /// Whether a given option changes how large tables are.
-    var choosesTableFormat: Bool {
-        let words = ["compression", "block_size", "bloom"]
-        return givenOptions.contains { name, value in words.contains(where: "\(name)=\(value)".contains) }
-    }
-
-    /// Takes the compression from a database, unless the given options choose one.
-    mutating func adoptCompression(of database: String) {
-        options = StoreOptions(rewriting: database)
-        options.rocksdb.reportRewrite = { Terminal.note($0) }
-        for (name, value) in givenOptions { _ = options.set(name, to: value) }
     }
 }

@@ -3,6 +3,7 @@ import CephEncoding
 import ClusterFounding
 import Messenger
 import SystemSupport
+import ToolAdvice
 
 /// The cluster's `ceph.conf` and Ceph's general options, as `ceph-monstore-tool` reads them: with the section `[mon]`.
 struct ClusterConfiguration {
@@ -15,7 +16,8 @@ struct ClusterConfiguration {
     /// - Parameters:
     ///   - given: the value of `-c`.
     ///   - hosts: the value of `-m`.
-    init(path given: String?, hosts: String?) throws {
+    ///   - general: the options of the command line.
+    init(path given: String?, hosts: String?, general: [(name: String, value: String)]) throws {
         let standard = "/etc/ceph/ceph.conf"
         let environment = Self.environmentOptions
         let named = given ?? environment.last { $0.name == "conf" }?.value
@@ -25,7 +27,7 @@ struct ClusterConfiguration {
             for warning in file.ignoredLines + options.read(file) { Terminal.note("\(path): \(warning)") }
         }
         for (name, value) in environment where name != "conf" { try options.set(name, to: value, at: .env) }
-        for (name, value) in StoreSettings.shared.general { try options.set(name, to: value, at: .cmdline) }
+        for (name, value) in general { try options.set(name, to: value, at: .cmdline) }
         if let hosts { try options.set("mon_host", to: hosts, at: .cmdline) }
     }
 
@@ -58,9 +60,8 @@ struct ClusterConfiguration {
             }
             guard map.count > 0 else {
                 throw ToolError(
-                    status: 64,
-                    description:
-                        "cannot determine the monitors from \(source); pass --monmap FILE, or -c with a ceph.conf "
+                    .usage,
+                    "cannot determine the monitors from \(source); pass --monmap FILE, or -c with a ceph.conf "
                         + "that sets mon_host")
             }
             try map.namePlaceholders(names)
@@ -68,7 +69,7 @@ struct ClusterConfiguration {
             map.lastChanged = map.created
             return map
         } catch let error as MonMap.ConfigurationError {
-            throw ToolError(status: 64, description: "\(source): \(error)")
+            throw ToolError(.usage, "\(source): \(error)")
         }
     }
 }

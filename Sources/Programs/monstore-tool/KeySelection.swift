@@ -3,14 +3,15 @@ import CephCommands
 import CephEncoding
 import MonitorStore
 import SystemSupport
+import ToolAdvice
 
 /// The arguments with which the listing commands select keys.
 struct KeySelectionArguments: ParsableArguments {
     @Argument(help: "only this prefix, such as osdmap; or one key, such as osdmap/12") var prefix: String?
     @Argument(help: "only this key of the prefix") var key: String?
 
-    func resolved(in reader: any KeyValueReader) throws -> KeySelection {
-        try KeySelection(prefix: prefix, key: key, in: reader)
+    func resolved(in reader: any KeyValueReader, _ settings: StoreSettings) throws -> KeySelection {
+        try KeySelection(prefix: prefix, key: key, in: reader, settings)
     }
 }
 
@@ -26,15 +27,16 @@ struct KeySelection {
     private init() {}
 
     /// Takes `PREFIX`, `PREFIX KEY` or `PREFIX/KEY`, all URL-escaped.
-    init(prefix word: String?, key: String?, in reader: any KeyValueReader) throws {
+    init(prefix word: String?, key: String?, in reader: any KeyValueReader, _ settings: StoreSettings) throws
+    {
         guard let word, !word.isEmpty || key != nil else { return }
-        prefix = try URLEscape.unescape(word)
-        self.key = try key.map(URLEscape.unescape)
+        prefix = try settings.unescaped(word)
+        self.key = try key.map(settings.unescaped)
         // No monitor has a slash in a prefix, but `set` can create one.
         guard key == nil, let slash = word.firstIndex(of: "/"), try !hasKeys(in: reader) else { return }
         let rest = String(word[slash...].dropFirst())
-        prefix = try URLEscape.unescape(String(word[..<slash]))
-        self.key = rest.isEmpty ? nil : try URLEscape.unescape(rest)
+        prefix = try settings.unescaped(String(word[..<slash]))
+        self.key = rest.isEmpty ? nil : try settings.unescaped(rest)
     }
 
     /// The selected key, if it is only one.
@@ -82,7 +84,7 @@ struct KeySelection {
 
     /// Says that nothing was selected. A missing key is an error. An empty prefix is none, as in Ceph's tools.
     func reportEmpty(_ message: String) throws {
-        guard key == nil else { throw ToolError.notFound(message) }
+        guard key == nil else { throw ToolError(.refused, message) }
         Terminal.note(message)
     }
 
@@ -100,20 +102,5 @@ struct KeySelection {
 
     private func hasKeys(in reader: any KeyValueReader) throws -> Bool {
         try reader.makeCursor(beginningWith: StoreKey.range(of: prefix ?? "").from).isValid
-    }
-}
-
-extension KeyValueReader {
-    /// Returns the first hundred prefixes. It seeks past each one, because a store can be large.
-    func prefixes() throws -> [String] {
-        let cursor = try makeCursor()
-        var found: [String] = []
-        try cursor.seekToFirst()
-        while cursor.isValid, found.count < 100 {
-            let prefix = Array(cursor.rawKey.prefix { $0 != 0 })
-            found.append(String(cephBytes: prefix))
-            try cursor.seek(prefix + [1])
-        }
-        return found
     }
 }

@@ -4,6 +4,7 @@ import CephEncoding
 import CephPlacement
 import CephTypes
 import NIOCore
+import ToolAdvice
 
 /// Prints a map in the text format of Ceph's tools, or as JSON or XML.
 struct MapText {
@@ -31,7 +32,7 @@ struct MapText {
             case "crushmap": return try OSDMap.decode(from: value).crush
             default:
                 guard let record = try StoredValues.decode(value, prefix: name, key: "1") else {
-                    throw ToolError.corrupt("cannot print \(name) as text: unknown value type")
+                    throw ToolError(.corrupt, "cannot print \(name) as text: unknown value type")
                 }
                 return record
             }

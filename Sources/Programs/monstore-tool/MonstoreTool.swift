@@ -66,26 +66,35 @@ struct MonstoreTool: ParsableCommand {
         StandardStream.occupyClosed()
         // Store copies, backups and undo traces contain the cluster's keys.
         umask(0o077)
+        var path: String?
         do {
             let arguments = try CephArguments(Array(Invocation.arguments.dropFirst()))
-            for name in arguments.store.options.rocksdb.settingsWithoutEffect {
-                Terminal.note(
-                    "ignoring \(name) in --mon_rocksdb_options, so that ceph-mon can read the store")
-            }
-            StoreSettings.shared = arguments.store
-            try ArchiveOptions.validate()
-            if let help = Overview.text(for: arguments.normalized) { return Terminal.print(help) }
-            var command = try parseAsRoot(arguments.normalized)
-            try arguments.output?.redirect(sparing: arguments.store.path)
-            if let writer = command as? any StoreWritingCommand {
-                writer.adoptStoreConventions()
-                try writer.refuseLostLog()
-            }
-            Terminal.progress(type(of: command)._commandName)
-            defer { Terminal.endProgress() }
-            try command.run()
+            path = arguments.store.path
+            try run(arguments)
         } catch {
-            ToolExit.terminate(with: error)
+            ToolExit.terminate(with: error, store: path)
         }
+    }
+
+    private static func run(_ arguments: CephArguments) throws {
+        for name in arguments.store.options.rocksdb.settingsWithoutEffect {
+            Terminal.note("ignoring \(name) in --mon_rocksdb_options, so that ceph-mon can read the store")
+        }
+        try arguments.store.archives.validate()
+        if let help = Overview.text(for: arguments.normalized) { return Terminal.print(help) }
+        var command = try parseAsRoot(arguments.normalized)
+        try arguments.output?.redirect(sparing: arguments.store.path)
+        if var configured = command as? any ConfiguredCommand {
+            configured.settings = arguments.store
+            command = configured
+        }
+        if var writer = command as? any StoreWritingCommand {
+            writer.adoptStoreConventions()
+            try writer.refuseLostLog()
+            command = writer
+        }
+        Terminal.progress(type(of: command)._commandName)
+        defer { Terminal.endProgress() }
+        try command.run()
     }
 }

@@ -8,6 +8,7 @@ import FoundationEssentials
 import MonitorStore
 import StoreContents
 import SystemSupport
+import ToolAdvice
 
 /// The store that a command works on.
 struct StoreArgument: ParsableArguments {
@@ -25,16 +26,16 @@ struct StoreArgument: ParsableArguments {
             "a file with the passphrase or private key of an encrypted archive or backup", valueName: "file"),
         completion: .file())
     private var archiveKey: String?
+    @OptionGroup var settings: StoreSettings
 
     /// The data directory. Throws for a backup or an archive.
     var directory: MonitorDirectory {
         get throws {
             guard !isBackup else {
                 throw ToolError(
-                    status: 64,
-                    description:
-                        "this command needs a monitor store, but \(path) is \(isArchive ? "an archive" : "a backup"); to build a "
-                        + "store from it: monstore-tool NEW rescue --old \(Escape.shellWord(path))"
+                    .usage,
+                    "this command needs a monitor store, but \(path) is \(isArchive ? "an archive" : "a backup"); to build a "
+                        + "store from it: \(ToolCommand.rescue.on(path))"
                 )
             }
             let directory = try MonitorDirectory(path: path)
@@ -52,26 +53,26 @@ struct StoreArgument: ParsableArguments {
     /// Opens a snapshot of the store, or the state of an archive or a backup at `--at`. No file is modified.
     func openForReading() throws -> any KeyValueReader {
         if isBackup { return try state(at: nil) }
-        try ArchiveOptions.refuse(for: path)
+        try settings.archives.refuse(for: path)
         return try SnapshotStore(path: directory.database)
     }
 
     /// The state of an archive or a backup at a time as the user typed it; nil stands for `--at`.
     func state(at time: String?) throws -> any KeyValueReader {
-        try isArchive ? ArchiveOptions.open(path, at: time) : SnapshotOptions.open(path, at: time)
+        try isArchive ? settings.archives.open(path, at: time) : settings.snapshots.open(path, at: time)
     }
 
     /// Like ``openForReading()``, and also finds the unobserved time in which `--at`, or else a snapshot, lies.
     func openWithUnobservedTime() throws -> (store: any KeyValueReader, unobserved: UnobservedTime?) {
         if isArchive {
-            let state = try ArchiveOptions.state(of: path).state
+            let state = try settings.archives.state(of: path).state
             return (state.store, state.unobserved)
         }
         let store = try openForReading()
         guard isBackup else { return (store, nil) }
         // A monitor provides its store also without a quorum, so only the last commit shows one, and not the time of the copy.
         let moment =
-            try SnapshotOptions.choose(from: path)?.requested
+            try settings.snapshots.choose(from: path)?.requested
             ?? SnapshotSeries(reading: path).current?.label?.time
         guard let moment, let lastCommit = StoreProfile(store).lastChange else { return (store, nil) }
         return (store, UnobservedTime(from: lastCommit, to: moment))
@@ -92,7 +93,7 @@ struct StoreArgument: ParsableArguments {
         store: any KeyValueReader, warning: String?
     ) {
         if isArchive { return (try openForReading(), nil) }
-        if isBackup { return (try SnapshotOptions.open(path, salvaging: true), nil) }
+        if isBackup { return (try settings.snapshots.open(path, salvaging: true), nil) }
         let directory = try directory
         do {
             let store = try openForReading()
@@ -103,7 +104,7 @@ struct StoreArgument: ParsableArguments {
                 of: directory.database, at: scratch.newPath(forCopyOf: directory.database))
             return (
                 copy.store,
-                "the store is corrupt: \(error.description). Using only the readable data; run `monstore-tool \(path) check` "
+                "the store is corrupt: \(error.description). Using only the readable data; run `\(ToolCommand.check.on(path))` "
                     + "for details, and `repair` to write a repaired copy"
             )
         }
@@ -121,7 +122,7 @@ struct StoreArgument: ParsableArguments {
     /// Opens and locks the store for writing.
     func openForWriting() throws -> any DatabaseStore {
         try releaseReserve(for: 128 << 20)
-        return try directory.open(options: StoreSettings.shared.options)
+        return try directory.open(options: settings.options)
     }
 
     /// Returns the files of the database, backup or archive.
@@ -130,7 +131,7 @@ struct StoreArgument: ParsableArguments {
         if isArchive { return try Self.filesAndSizes(of: path) }
         var paths = [path]
         if RocksDBBackup.isBackup(path) {
-            let chosen = try SnapshotOptions.choose(from: path)?.snapshot.path ?? path
+            let chosen = try settings.snapshots.choose(from: path)?.snapshot.path ?? path
             let backup = try translated { try RocksDBBackup(chosen) }
             paths = backup.files.values.map { "\(backup.directory)/\($0.path)" }.sorted()
         }
@@ -151,63 +152,6 @@ struct StoreArgument: ParsableArguments {
                 return nil
             }
             return (name, UInt64(status.size))
-        }
-    }
-}
-
-/// A prefix or key as ceph-kvstore-tool takes and shows them: `%2b` for a byte outside of letters, digits
-/// and `-_.~/` (src/common/url_escape.cc).
-enum URLEscape {
-    static func escape(_ bytes: some Sequence<UInt8>, into output: inout Output) throws {
-        for byte in bytes {
-            if isPlain(byte) {
-                output.write(byte: byte)
-            } else {
-                output.write(byte: UInt8(ascii: "%"))
-                output.write(byte: digits[Int(byte >> 4)])
-                output.write(byte: digits[Int(byte & 15)])
-            }
-        }
-    }
-
-    static func escape(_ text: String) -> String {
-        text.cephBytes.map { byte in
-            isPlain(byte)
-                ? String(Unicode.Scalar(byte))
-                : "%" + String(Unicode.Scalar(digits[Int(byte >> 4)]))
-                    + String(Unicode.Scalar(digits[Int(byte & 15)]))
-        }.joined()
-    }
-
-    static func unescape(_ text: String) throws -> String {
-        guard StoreSettings.shared.keysAreEscaped else { return text }
-        var bytes: [UInt8] = []
-        var rest = Substring(text)
-        while let character = rest.first {
-            guard character == "%" else {
-                bytes.append(contentsOf: String(character).cephBytes)
-                rest = rest.dropFirst()
-                continue
-            }
-            let pair = rest.dropFirst().prefix(2)
-            guard pair.count == 2, pair.allSatisfy(\.isHexDigit), let byte = UInt8(pair, radix: 16) else {
-                throw ValidationError("'\(text)': a % must be followed by two hexadecimal digits")
-            }
-            bytes.append(byte)
-            rest = rest.dropFirst(3)
-        }
-        return String(cephBytes: bytes)
-    }
-
-    private static let digits = Array("0123456789abcdef".utf8)
-
-    private static func isPlain(_ byte: UInt8) -> Bool {
-        switch byte {
-        case UInt8(ascii: "a")...UInt8(ascii: "z"), UInt8(ascii: "A")...UInt8(ascii: "Z"),
-            UInt8(ascii: "0")...UInt8(ascii: "9"), UInt8(ascii: "-"), UInt8(ascii: "_"), UInt8(ascii: "."),
-            UInt8(ascii: "~"), UInt8(ascii: "/"):
-            true
-        default: false
         }
     }
 }

@@ -1,9 +1,9 @@
 import MonitorStore
 import StoreCheck
+import ToolAdvice
 
 /// A command that writes a store or a copy of it.
-protocol StoreWritingCommand {
-    var store: StoreArgument { get }
+protocol StoreWritingCommand: StoreCommand {
     /// Whether the command keeps the original, and records its losses in the store that it writes.
     var recordsLosses: Bool { get }
 }
@@ -17,14 +17,14 @@ extension StoreWritingCommand {
             let loss = StoreChecker.SmallFiles(directory).lostLog
         else { return }
         let fix = loss.fixText(path: store.path).map { "; \($0)" } ?? ""
-        throw ToolError.corrupt("nothing changed: in \(store.path), \(loss.sentence)\(fix)")
+        throw ToolError(.corrupt, "nothing changed: in \(store.path), \(loss.sentence)\(fix)")
     }
 
     /// Makes new files resemble the store's in owner, modes and compression. Call this before a second thread starts.
-    func adoptStoreConventions() {
+    mutating func adoptStoreConventions() {
         // The command itself explains a path that is not a store, or creates the store.
         guard let database = try? store.directory.database else { return }
         try? StoreAccess(ofDatabase: database).adoptForNewFiles()
-        StoreSettings.shared.adoptCompression(of: database)
+        settings.adoptCompression(of: database)
     }
 }

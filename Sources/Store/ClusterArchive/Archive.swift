@@ -3,6 +3,7 @@ import CephEncoding
 import MonitorStore
 import NIOCore
 import SystemSupport
+import ToolAdvice
 
 /// A directory of segments, which hold every state of a cluster's monitors since `monctl follow` started.
 ///
@@ -168,10 +169,11 @@ extension Archive {
         if let skipped {
             throw StoreError(
                 .corruption,
-                "\(skipped); 'monstore-tool \(Escape.shellWord(path)) check' lists the affected times")
+                "\(skipped); '\(ToolCommand.check.on(path))' lists the affected times")
         }
         guard let next, let time else {
-            throw StoreError(.notAStore, "\(path) has no full copy yet; 'monctl follow' makes the first one")
+            throw StoreError(
+                .notAStore, "\(path) has no full copy yet; '\(ToolCommand.follow)' makes the first one")
         }
         throw StoreError(
             .notAStore, "\(path) begins at \(next.time.toTheSecond) UTC, after \(time.toTheSecond)")

@@ -1,6 +1,7 @@
 import CephEncoding
 import MonitorStore
 import StoreCheck
+import ToolAdvice
 
 extension Archive {
     /// Verifies every frame of every file, and names the times for which states cannot be read.
@@ -42,7 +43,7 @@ extension Archive {
         return findings
     }
 
-    private static let restoreAdvice = "restore the file from a copy; other times are not affected"
+    private static let restoreAdvice: Advice = "restore the file from a copy; other times are not affected"
 
     /// Opens a segment, and decrypts and decompresses all of its frames.
     private func decoded(_ name: SegmentName) throws -> Segment {
@@ -53,9 +54,9 @@ extension Archive {
 
     private func checkEvents(of name: SegmentName) throws -> [Finding] {
         var findings: [Finding] = []
-        let advice =
+        let advice: Advice =
             segments.contains(name)
-            ? "move the file away; 'monctl follow' extracts the events again" : Self.restoreAdvice
+            ? "move the file away; '\(ToolCommand.follow)' extracts the events again" : Self.restoreAdvice
         func report(_ corruption: String) {
             findings.append(
                 Finding(.error, name.text + SegmentName.eventsSuffix, corruption, fix: .advice(advice)))

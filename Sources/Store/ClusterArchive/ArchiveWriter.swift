@@ -2,6 +2,7 @@ import CephEncoding
 import MonitorStore
 import NIOCore
 import SystemSupport
+import ToolAdvice
 
 /// Appends to an archive. A lock on the directory excludes other writers.
 package final class ArchiveWriter {
@@ -30,7 +31,7 @@ package final class ArchiveWriter {
         if !Archive.isArchive(path) { try Archive.create(path) }
         let directory = try translated { try OpenFile(directory: path) }
         guard directory.tryLock() else {
-            throw StoreError(.locked, "cannot open \(path): another 'monctl follow' is writing to it")
+            throw StoreError(.locked, "cannot open \(path): another '\(ToolCommand.follow)' is writing to it")
         }
         lock = directory
         let archive = try Archive(path: path)

@@ -2,6 +2,7 @@ import ByteText
 import DatabaseReader
 import Glibc
 import SystemSupport
+import ToolAdvice
 
 /// A line at the end of `CURRENT` which says that the store is in another directory, and that the files next to it are incomplete.
 ///
@@ -115,7 +116,7 @@ package struct MoveRecord: Sendable {
 extension MoveRecord: CustomStringConvertible {
     /// Says where the store is, and how to get it back.
     package var description: String {
-        let command = "'monstore-tool \(Escape.shellWord(database)) compact'"
+        let command = "'\(ToolCommand.compact.on(database))'"
         guard let source else {
             return
                 "\(path) has a corrupt record of an interrupted move: \"\(Escape.line(String(cephBytes: line)))\". The store is in the directory that it "
@@ -129,7 +130,7 @@ extension MoveRecord: CustomStringConvertible {
         } catch {
             return
                 "\(state), and that directory cannot be read here. Mount it, or go where it is visible, and run "
-                + "\(command). If it is lost, redeploy this monitor; without a quorum, run 'monstore-tool recover --dry-run'"
+                + "\(command). If it is lost, redeploy this monitor; without a quorum, run '\(ToolCommand.planRecovery)'"
         }
         return "\(state). Keep that directory, and finish the move with \(command)"
     }

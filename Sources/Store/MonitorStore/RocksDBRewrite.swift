@@ -4,6 +4,7 @@ import CephCommon
 import DatabaseReader
 import SystemPackage
 import SystemSupport
+import ToolAdvice
 
 /// Rewrites a database that is too new for the linked RocksDB, in the formats that every library and `ceph-mon` can open.
 ///
@@ -46,7 +47,7 @@ package struct RocksDBRewrite {
             .inputOutput,
             "cannot rewrite \(path), where \(cause): \(Errno.noSpace) (\(CephUnits.bytes(needed)) are needed, and "
                 + "\(CephUnits.bytes(free)) are free); free some space, or stop the monitor and run "
-                + "'monstore-tool \(Escape.shellWord(path)) compact --scratch DIR' with a directory on another disk",
+                + "'\(ToolCommand.compactThroughScratch.on(path))' with a directory on another disk",
             code: .noSpace)
     }
 

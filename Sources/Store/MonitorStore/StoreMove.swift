@@ -2,6 +2,7 @@ import ByteText
 import CephCommon
 import LevelDBWriter
 import SystemSupport
+import ToolAdvice
 
 /// Replaces the files of a database directory with those of another database. It needs no free space beyond that of the old files
 /// (``ReclaimableSpace``), and the directory itself stays, so it may be a mount point or the target of a link.
@@ -91,7 +92,7 @@ package final class StoreMove {
             throw StoreError(
                 error.kind,
                 "cannot move the store back from \(source), its only copy: \(error). If that copy is corrupt, redeploy this "
-                    + "monitor; or run 'monstore-tool \(Escape.shellWord(source)) repair', then the command that it prints, then compact again"
+                    + "monitor; or run '\(ToolCommand.repair.on(source))', then the command that it prints, then compact again"
             )
         }
     }
@@ -177,7 +178,7 @@ package final class StoreMove {
         throw StoreError(
             .inputOutput,
             "cannot move the store back from \(copy), its only copy: \(parent) needs \(CephUnits.bytes(needed)) of free space. "
-                + "Keep that copy, free some space, and run 'monstore-tool \(Escape.shellWord(parent)) compact' while the monitor is stopped"
+                + "Keep that copy, free some space, and run '\(ToolCommand.compact.on(parent))' while the monitor is stopped"
         )
     }
 

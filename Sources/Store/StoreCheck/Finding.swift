@@ -2,6 +2,7 @@ import ByteText
 import CephCommon
 import CephEncoding
 import MonitorStore
+import ToolAdvice
 
 /// A problem or observation that a check reports.
 package struct Finding: Hashable, Sendable {
@@ -24,7 +25,7 @@ package struct Finding: Hashable, Sendable {
         /// The `repair` command copies the intact parts of corrupt database files.
         case salvage
         /// The `repair` command cannot help; the text advises the operator.
-        case advice(String)
+        case advice(Advice)
     }
 
     package let severity: Severity
@@ -63,9 +64,9 @@ package struct Finding: Hashable, Sendable {
         switch fix {
         case .nothing: nil
         case .repair where isBackup, .salvage where isBackup:
-            "monstore-tool NEW rescue --old \(Escape.shellWord(path))"
-        case .repair, .repairFile, .salvage: "monstore-tool \(Escape.shellWord(path)) repair"
-        case .advice(let text): text
+            ToolCommand.rescue.on(path)
+        case .repair, .repairFile, .salvage: ToolCommand.repair.on(path)
+        case .advice(let advice): advice.text(for: path)
         }
     }
 }

@@ -6,6 +6,7 @@ import CephTypes
 import MonitorStore
 import NIOCore
 import StoreContents
+import ToolAdvice
 
 /// The results of the first pass over a store.
 struct StoreScan {
@@ -119,7 +120,7 @@ extension StoreChecker {
         list.add(.error, key, "the value is corrupt: \(reason)", fix: .advice(Self.elsewhere))
     }
 
-    static let elsewhere =
+    static let elsewhere: Advice =
         "replace this monitor, so that it syncs from the others, or restore it from a backup; "
         + "this store has no other copy of the data"
 

@@ -3,6 +3,7 @@ import CephEncoding
 import CephPlacement
 import MonitorStore
 import NIOCore
+import ToolAdvice
 
 /// Replaces the CRUSH map in all OSD maps after a known-good epoch, like `ceph-monstore-tool rewrite-crush`.
 /// This recovers a cluster whose monitors crash on a bad CRUSH map. The change is stored as a Paxos proposal,
@@ -10,8 +11,9 @@ import NIOCore
 ///
 /// Ceph's tool stores the rewritten incrementals under epoch 0. This type stores each under its own epoch.
 package struct CrushRewrite {
-    package struct Failure: Error, CustomStringConvertible {
+    package struct Failure: ToolFailure, CustomStringConvertible {
         package let description: String
+        package var exitStatus: ExitStatus { .corrupt }
     }
 
     /// The last epoch with a good map.

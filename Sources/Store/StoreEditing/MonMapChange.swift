@@ -4,12 +4,18 @@ import CephEncoding
 import MonitorStore
 import NIOCore
 import StoreContents
+import ToolAdvice
 
 /// An offline edit of the monmap, after a loss of quorum or a change of addresses. The result is
 /// deterministic, so monitors agree after the same edit is applied to each store.
 package struct MonMapChange: Sendable {
-    package struct Failure: Error, CustomStringConvertible {
-        package let description: String
+    package struct Failure: ToolFailure, CustomStringConvertible {
+        let reason: Advice
+
+        package var description: String { reason.description }
+        package var exitStatus: ExitStatus { .usage }
+
+        package func message(for path: String?) -> String { reason.text(for: path) }
     }
 
     /// The monitors to keep; nil keeps all.
@@ -30,14 +36,13 @@ package struct MonMapChange: Sendable {
         // The removed ranks describe only the most recent change.
         new.removedRanks = []
         for name in (only ?? []) + removed + moved.map(\.name) where !map.contains(name) {
-            throw Failure(
-                description: "monitor '\(name)' is not in the monmap; the monitors are \(map.nameList)")
+            throw Failure(reason: "monitor '\(name)' is not in the monmap; the monitors are \(map.nameList)")
         }
         let leaving = removed + map.ranks.filter { only?.contains($0) == false }
         for name in leaving { new.remove(name) }
         for (name, address) in moved {
             guard let old = new.monitors[name] else {
-                throw Failure(description: "cannot both remove and move monitor '\(name)'")
+                throw Failure(reason: "cannot both remove and move monitor '\(name)'")
             }
             let addresses = try Self.addresses(address, replacing: old.publicAddresses)
             try Self.refuse(addresses, of: name, takenIn: new)
@@ -48,12 +53,12 @@ package struct MonMapChange: Sendable {
             try Self.refuse(addresses, of: name, takenIn: new)
             guard new.add(MonInfo(name: name, publicAddresses: addresses)) else {
                 throw Failure(
-                    description:
+                    reason:
                         "cannot add monitor '\(name)': it already exists; use --move to change its address")
             }
         }
         guard new.count > 0 else {
-            throw Failure(description: "cannot remove all monitors: at least one must remain")
+            throw Failure(reason: "cannot remove all monitors: at least one must remain")
         }
         new.dropUnusableSettings(of: map)
         new.epoch = map.epoch &+ 1
@@ -65,7 +70,7 @@ package struct MonMapChange: Sendable {
         for address in addresses.addresses {
             guard let other = map.name(of: address), other != name else { continue }
             throw Failure(
-                description: "cannot use \(address) for monitor '\(name)': already used by monitor '\(other)'"
+                reason: "cannot use \(address) for monitor '\(name)': already used by monitor '\(other)'"
             )
         }
     }
@@ -76,7 +81,7 @@ package struct MonMapChange: Sendable {
         let found = try MonHost.resolve(text, forNewCluster: true)
         guard let first = found.first, found.count == 1 || found.allSatisfy({ $0 == first }) else {
             throw Failure(
-                description: found.isEmpty
+                reason: found.isEmpty
                     ? "'\(text)' is not a valid address"
                     : "'\(text)' resolves to \(found.count) addresses; give one, or "
                         + "[v2:IP:3300,v1:IP:6789] for both protocols"
@@ -84,7 +89,7 @@ package struct MonMapChange: Sendable {
         }
         guard !first.addresses.contains(where: \.socket.isBlank) else {
             throw Failure(
-                description:
+                reason:
                     "cannot use the wildcard address \(text) for a monitor; give the IP address of its host")
         }
         let parsed = EntityAddress(text)
@@ -138,16 +143,16 @@ package struct StoredMonMap: Sendable {
         if let last = try store.version(.lastCommitted(StorePrefix.monMap)), last > 0 {
             guard let value = try store.value(of: StoreKey(StorePrefix.monMap, "\(last)")) else {
                 throw MonMapChange.Failure(
-                    description:
+                    reason:
                         "cannot read the monmap: monmap/\(last), the last committed version, is "
-                        + "missing; try `monstore-tool PATH repair`"
+                        + "missing; try `\(ToolCommand.repair)`"
                 )
             }
             (map, version) = (try MonMap.decode(from: value), last)
             return
         }
         guard let value = try store.value(of: .initialMonMap) else {
-            throw MonMapChange.Failure(description: "the store has no monmap")
+            throw MonMapChange.Failure(reason: "the store has no monmap")
         }
         (map, version) = (try MonMap.decode(from: value), nil)
     }

@@ -5,13 +5,15 @@ import CephPlacement
 import ClusterFounding
 import MonitorStore
 import NIOCore
+import ToolAdvice
 
 /// Rebuilds a monitor store from OSD maps that `ceph-objectstore-tool --op update-mon-db` has collected, like
 /// `ceph-monstore-tool rebuild`. This recovers a cluster that has lost all its monitors
 /// (doc/rados/troubleshooting/troubleshooting-mon.rst).
 package struct StoreRebuild: Sendable {
-    package struct Failure: Error, CustomStringConvertible {
+    package struct Failure: ToolFailure, CustomStringConvertible {
         package let description: String
+        package var exitStatus: ExitStatus { .corrupt }
     }
 
     /// The first monmap, with epoch 0.

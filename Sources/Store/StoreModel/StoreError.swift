@@ -1,4 +1,5 @@
 import SystemPackage
+import ToolAdvice
 
 /// The reason why a store could not be opened, read or written, with a hint for the operator.
 public struct StoreError: Error, CustomStringConvertible, Sendable {
@@ -37,5 +38,17 @@ public struct StoreError: Error, CustomStringConvertible, Sendable {
         self.description = description
         self.code = code
         self.isFailedRead = isFailedRead
+    }
+}
+
+extension StoreError: ToolFailure {
+    package var exitStatus: ExitStatus {
+        switch kind {
+        case .corruption: .corrupt
+        case .notAStore: .noInput
+        case .unsupported: .unavailable
+        case .inputOutput: .inputOutput
+        case .locked: .inUse
+        }
     }
 }

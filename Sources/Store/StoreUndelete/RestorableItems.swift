@@ -4,6 +4,7 @@ import CephEncoding
 import CephPlacement
 import StoreContents
 import StoreModel
+import ToolAdvice
 
 /// Compares two states of a cluster, and finds what the later one lacks.
 package struct RestorableItems {
@@ -17,8 +18,9 @@ package struct RestorableItems {
     package let fsid: CephUUID?
 
     /// The reason why two states cannot be compared at all.
-    package struct Failure: Error, CustomStringConvertible {
+    package struct Failure: ToolFailure, CustomStringConvertible {
         package let description: String
+        package var exitStatus: ExitStatus { .usage }
     }
 
     /// - Parameters:

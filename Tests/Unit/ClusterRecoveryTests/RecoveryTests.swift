@@ -6,6 +6,7 @@ import MonitorStore
 import StoreEditing
 import TestSupport
 import Testing
+import ToolAdvice
 
 @testable import ClusterRecovery
 
@@ -70,8 +71,8 @@ import Testing
     }
 
     @Test func `A host without monitors needs an explicit data directory`() {
-        let error = #expect(throws: RecoveryError.self) { try makeRecovery() }
-        #expect(error?.kind == .usage && error?.description.contains("--into") == true)
+        let error = #expect(throws: ToolError.self) { try makeRecovery() }
+        #expect(error?.exitStatus == .usage && error?.description.contains("--into") == true)
     }
 
     @Test func `Stores of another cephadm cluster are not used`() throws {
@@ -151,8 +152,8 @@ import Testing
         _ = try recovery.apply(recovery.makePlan())
         let committed = try lastCommitted(in: store) + 1
         try setLastCommitted(committed, in: store)
-        let error = #expect(throws: RecoveryError.self) { try RecoveryTarget(path: store).undo() }
-        #expect(error?.kind == .refused)
+        let error = #expect(throws: ToolError.self) { try RecoveryTarget(path: store).undo() }
+        #expect(error?.exitStatus == .refused)
         #expect(try lastCommitted(in: store) == committed)
     }
 

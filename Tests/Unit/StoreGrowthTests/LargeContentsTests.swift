@@ -41,7 +41,7 @@ import Testing
         #expect(
             reason.sentence.contains(
                 #"100% of its text comes from client.admin, such as "from='client.? 10.0.0.1"#))
-        #expect(reason.advice.contains("10.0.0.1:0/1"))
+        #expect(reason.advice.description.contains("10.0.0.1:0/1"))
         // The Paxos log has a second copy.
         #expect((2_400_000...2_800_000).contains(reason.freedBytes ?? 0))
     }
@@ -74,7 +74,7 @@ import Testing
             reason.sentence
                 == "the last 40 Paxos versions use 40 MiB; the largest share is for 'mon_config_key/mgr/devicehealth' (40 MiB)"
         )
-        #expect(reason.advice.contains("writes many large values"))
+        #expect(reason.advice.description.contains("writes many large values"))
     }
 
     @Test func `files that are much larger than the live data are reclaimable`() throws {

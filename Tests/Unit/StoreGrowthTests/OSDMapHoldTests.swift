@@ -88,7 +88,7 @@ import Testing
         try commitEpochs(laterEpochs)
         let reason = try #require(report().reasons.first)
         #expect(reason.sentence.hasSuffix("does not show whether this began early enough to be the cause"))
-        #expect(reason.advice.contains("osdmap_clean_epochs"))
+        #expect(reason.advice.description.contains("osdmap_clean_epochs"))
         #expect(try holder()?.hasPrefix("unknown; possibly ") == true)
     }
 

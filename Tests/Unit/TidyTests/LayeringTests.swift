@@ -34,6 +34,18 @@ import Testing
         }
     }
 
+    /// The direct and indirect dependencies of a target.
+    private static func dependencies(of name: String) throws -> Set<String> {
+        let targets = try targets.get()
+        var reached: Set = [name]
+        for _ in targets {
+            for target in targets where reached.contains(target.name) {
+                reached.formUnion(target.declaration)
+            }
+        }
+        return reached
+    }
+
     /// SwiftPM lets a target import any module that happens to be built before it.
     @Test func `a target imports only the modules of this package that it declares`() throws {
         let targets = try Self.targets.get()
@@ -46,14 +58,32 @@ import Testing
     }
 
     @Test func `the services and their tests do not depend on the monitor`() throws {
-        let targets = try Self.targets.get()
-        var reached: Set = ["MonitorServicesTests"]
-        for _ in targets {
-            for target in targets where reached.contains(target.name) {
-                reached.formUnion(target.declaration)
-            }
-        }
+        let reached = try Self.dependencies(of: "MonitorServicesTests")
         #expect(reached.contains("MonitorServices") && !reached.contains("Monitor"))
+    }
+
+    /// A command that is spelled out in a message is not checked against the program's parser.
+    @Test func `the libraries take the command lines of monstore-tool from ToolCommand`() throws {
+        for target in try Self.targets.get()
+        where target.isReleased && target.name != "ToolAdvice" && !target.path.hasPrefix("Sources/Programs/")
+        {
+            #expect(
+                target.lines.filter { $0.contains(/['`]monstore-tool |monstore-tool \\\(/) } == [],
+                "\(target.name)")
+        }
+    }
+
+    @Test(arguments: ["Consensus", "MonitorServices", "Monitor", "MonitorSimulation"])
+    func `the state machine does not depend on the store's engines`(module: String) throws {
+        let reached = try Self.dependencies(of: module)
+        #expect(reached.contains("StoreModel"))
+        #expect(!reached.contains("MonitorStore"))
+    }
+
+    @Test func `the services do not depend on elections and Paxos`() throws {
+        let reached = try Self.dependencies(of: "MonitorServices")
+        #expect(reached.contains("ConsensusTypes"))
+        #expect(!reached.contains("Consensus"))
     }
 
     /// Its ICU data doubles the size of a static program.

@@ -3,6 +3,7 @@ import CephEncoding
 import CephMessages
 import ConsensusTypes
 import NIOCore
+import ToolAdvice
 
 /// Probing, the phase between startup and an election: finds out which monitors are up, which versions their
 /// stores hold, and which monmap is current (`Monitor::bootstrap`).
@@ -286,8 +287,8 @@ package final class Prober: MemberComponent {
             return member.end(
                 asRemoved:
                     "mon.\(message.name) is in a quorum whose newer monmap lacks this monitor, and which may be a second "
-                    + "cluster with this fsid; keeping this store, and exiting. Compare the stores with 'monstore-tool "
-                    + "DATA_DIRECTORY summary' before you discard one")
+                    + "cluster with this fsid; keeping this store, and exiting. Compare the stores with "
+                    + "'\(ToolCommand.summary.on("DATA_DIRECTORY"))' before you discard one")
         }
         guard relation != .foreign else { return recordSecondCluster(message.name, at: session.addresses) }
         record(message.quorum.isEmpty ? .noQuorum : .inQuorum, at: session.addresses)

@@ -1,4 +1,5 @@
 import CephCommon
+import ToolAdvice
 
 /// How far a store sync has come. The provider does not announce the total.
 struct SyncProgress {
@@ -12,7 +13,7 @@ struct SyncProgress {
         let done = "\(CephUnits.bytes(UInt64(bytes))) from \(source) in \(seconds) s"
         guard silence >= 10 else { return "\(done), \(CephUnits.bytes(UInt64(bytes) / UInt64(seconds)))/s" }
         return
-            "\(done), but nothing for \(silence) s; a disk may be stalled, or large packets are lost (MTU). Run 'monctl doctor'"
+            "\(done), but nothing for \(silence) s; a disk may be stalled, or large packets are lost (MTU). Run '\(ToolCommand.doctor)'"
     }
 }
 

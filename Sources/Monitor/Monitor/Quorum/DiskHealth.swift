@@ -3,6 +3,7 @@ import CephCommon
 import CephEncoding
 import MonitorServices
 import StoreModel
+import ToolAdvice
 
 /// The health checks of this monitor's disk. Codes, summaries and the start of each detail are Ceph's.
 struct DiskHealth: MonitorComponent {
@@ -53,7 +54,7 @@ struct DiskHealth: MonitorComponent {
 
     private var shortageText: String {
         "a compaction has stopped for lack of space: free some and run 'ceph tell mon.\(monitor.name) compact', or stop the monitor and run "
-            + "'monstore-tool \(Escape.shellWord(environment.dataDirectory)) compact'"
+            + "'\(ToolCommand.compact.on(environment.dataDirectory))'"
     }
 
     /// Rounds down to whole MiB. Each change of a detail is a commit, which would change a finer figure again.
@@ -75,7 +76,7 @@ struct DiskHealth: MonitorComponent {
             return "\(share), and cannot be trimmed: \(obstacle)"
         }
         return
-            "\(share), including deleted values; 'monstore-tool DIR summary' on its host shows what is live"
+            "\(share), including deleted values; '\(ToolCommand.summary.on("DIR"))' on its host shows what is live"
     }
 
     /// Warns until the operator has removed the corrupt stores that this monitor has replaced.

@@ -2,6 +2,7 @@ import CephCommon
 import CephEncoding
 import MonitorServices
 import StoreModel
+import ToolAdvice
 
 /// The health checks for the faults with which this monitor keeps running. Each detail has the cause and the fix.
 ///
@@ -52,7 +53,7 @@ struct FaultHealth: MonitorComponent {
 
     private var repairAdvice: String {
         let byHand =
-            "stop \(name) and run 'monstore-tool \(Escape.shellWord(environment.dataDirectory)) repair'"
+            "stop \(name) and run '\(ToolCommand.repair.on(environment.dataDirectory))'"
         return monitor.member.canRepairItself ? "\(selfRepairText); otherwise \(byHand)" : byHand
     }
 
@@ -63,7 +64,7 @@ struct FaultHealth: MonitorComponent {
         }
         guard !failures.isEmpty else { return }
         let advice =
-            "run 'monstore-tool \(Escape.shellWord(environment.dataDirectory)) check' on the host of \(name), "
+            "run '\(ToolCommand.check.on(environment.dataDirectory))' on the host of \(name), "
             + "and report a bug if that finds nothing"
         next.add(
             "MON_SERVICE_FAILING", .error, "a service of mon%plurals% %names% keeps failing",

@@ -3,6 +3,7 @@ import CephEncoding
 import DatabaseReader
 import MonitorStore
 import SystemSupport
+import ToolAdvice
 
 /// The work of a backup and of a cleanup in `mon_backup_path`. Both block, so they never run on the monitor's loop.
 struct BackupJobs: Sendable {
@@ -23,7 +24,7 @@ struct BackupJobs: Sendable {
         let backup = try store.lending { database in
             guard let database = database as? RocksDBStore else {
                 throw UsageError(
-                    "these backups need a RocksDB store; stop the monitor and run 'monstore-tool \(dataDirectory) convert --to rocksdb'"
+                    "these backups need a RocksDB store; stop the monitor and run '\(ToolCommand.convertToRocksDB.on(dataDirectory))'"
                 )
             }
             return try RocksDBBackup.add(

@@ -3,6 +3,7 @@ import CephEncoding
 import DatabaseReader
 import MonitorStore
 import SystemSupport
+import ToolAdvice
 
 /// `--list-backups` and `--restore-backup`.
 enum BackupTasks {
@@ -42,7 +43,7 @@ enum BackupTasks {
         }
         Terminal.print("successfully restored \(summary) to \(target)")
         Terminal.note(
-            "if the OSDs have newer maps, do not start ceph-mon on this store; 'monstore-tool recover' adds those maps"
+            "if the OSDs have newer maps, do not start ceph-mon on this store; '\(ToolCommand.recover)' adds those maps"
         )
     }
 

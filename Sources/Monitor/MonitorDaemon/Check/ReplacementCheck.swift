@@ -11,6 +11,7 @@ import NIOCore
 import NIOPosix
 import StoreCheck
 import SystemSupport
+import ToolAdvice
 
 /// `--check`: takes the steps of a start on a snapshot of the store, which may belong to a running monitor.
 struct ReplacementCheck {
@@ -68,7 +69,7 @@ struct ReplacementCheck {
         for text in UncomparedVersions(monitor: monitor).descriptions(installed: installed) {
             add("version", .warning, "\(text); upgrade swift-ceph-mon first")
         }
-        add("peers", .unchecked, "no other monitor was contacted; run 'monctl doctor'")
+        add("peers", .unchecked, "no other monitor was contacted; run '\(ToolCommand.doctor)'")
     }
 
     /// Takes the steps at which ceph-mon would fail too, as the calling user, and without reading every key. Blocks.
@@ -158,7 +159,7 @@ struct ReplacementCheck {
             return add("store", .passed, "\(identity); read all \(report.keys) keys")
         }
         guard !report.needsSalvage else { throw StoreError(.corruption, fault.sentence) }
-        let command = "monstore-tool \(Escape.shellWord(configuration.dataDirectory)) check"
+        let command = ToolCommand.check.on(configuration.dataDirectory)
         add("store", .warning, "\(identity); '\(command)' finds \(report.verdict): \(fault.summary)")
     }
 

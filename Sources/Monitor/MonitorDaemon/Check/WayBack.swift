@@ -8,6 +8,7 @@ import Monitor
 import MonitorServices
 import MonitorStore
 import SystemSupport
+import ToolAdvice
 
 /// Whether the installed `ceph-mon` could take a store over from swift-ceph-mon.
 enum WayBack: Equatable {
@@ -30,7 +31,7 @@ enum WayBack: Equatable {
             .backported(to: version.numbers))
         if engine == .leveldb, release >= .quincy {
             self = .closed(
-                "\(name) cannot open LevelDB; first run 'monstore-tool \(directory) convert --to rocksdb'")
+                "\(name) cannot open LevelDB; first run '\(ToolCommand.convertToRocksDB.on(directory))'")
         } else if release < monmap.encodingLevel {
             self = .closed("\(name) is older than the cluster's release, \(monmap.encodingLevel)")
         } else if release.rawValue - monmap.encodingLevel.rawValue > 2 {
@@ -58,7 +59,7 @@ enum WayBack: Equatable {
     /// Version 0.11.0 applied compressions that ceph-mon lacks, and their files stay until they are rewritten.
     private static func compressionObstacle(in directory: String) -> String? {
         guard let snapshot = try? SnapshotStore(path: "\(directory)/store.db").snapshot else { return nil }
-        let remedy = "stop the monitor and run 'monstore-tool \(Escape.shellWord(directory)) compact'"
+        let remedy = "stop the monitor and run '\(ToolCommand.compact.on(directory))'"
         if let compression = snapshot.compressionThatCephLacks {
             return "cannot read the tables that are compressed with \(compression); \(remedy)"
         }

@@ -1,15 +1,16 @@
 import CephEncoding
 import MonitorStore
 import SystemSupport
+import ToolAdvice
 
 /// The next steps that the daemon prints for a store on which it cannot run.
 struct StoreAdvice {
     /// The data directory.
     let directory: String
 
-    private var tool: String { "monstore-tool \(Escape.shellWord(directory))" }
-
-    var repair: String { "run '\(tool) check', then '\(tool) repair'" }
+    var repair: String {
+        "run '\(ToolCommand.check.on(directory))', then '\(ToolCommand.repair.on(directory))'"
+    }
 
     /// A repair drops what it cannot read, so after an I/O error it comes second.
     func repair(after cause: StoreError) -> String {
@@ -19,9 +20,9 @@ struct StoreAdvice {
 
     /// - Parameter fault: a part of the store that cannot be read, which makes a compaction fail.
     func fullDisk(with fault: StoreError?) -> String {
-        let compaction = "run '\(tool) compact'"
+        let compaction = "run '\(ToolCommand.compact.on(directory))'"
         let repair =
-            "run \(RepairAdvice.newDirectory(tool: tool)) on another disk, and then the command that it prints"
+            "run \(RepairAdvice.newDirectory(for: directory)) on another disk, and then the command that it prints"
         guard let fault else { return "\(freeSpace), or stop the monitor and \(compaction)" }
         if fault.provesCorruption {
             return

@@ -10,6 +10,7 @@ import NIOCore
 import StoreCheck
 import SystemPackage
 import SystemSupport
+import ToolAdvice
 
 /// The daemon's operations on a store before the monitor runs, or instead of running it.
 enum StoreTasks {
@@ -24,7 +25,7 @@ enum StoreTasks {
                 // The monitor can still copy a peer's store when it starts, so this is not an error.
                 return log.note(
                     "\(directory)/store.db has data but no CURRENT file; nothing was changed. "
-                        + "Run 'monstore-tool \(directory) check'", level: -1)
+                        + "Run '\(ToolCommand.check.on(directory))'", level: -1)
             }
             return log.note(
                 "'\(directory)' already exists and is not empty: monitor may already exist; nothing was changed",
@@ -274,8 +275,7 @@ enum StoreTasks {
             let loss = StoreChecker.SmallFiles(directory).lostLog
         else { return }
         let fix = loss.fixText(path: path).map { "; \($0)" } ?? ""
-        let advice = fix.replacing("monstore-tool PATH ", with: "monstore-tool \(Escape.shellWord(path)) ")
-        throw UsageError("nothing changed: in \(path), \(loss.sentence)\(advice)")
+        throw UsageError("nothing changed: in \(path), \(loss.sentence)\(fix)")
     }
 
     /// Nil also for a store that cannot be loaded, which the start reports.

@@ -3,6 +3,7 @@ import CephEncoding
 import CephMessages
 import ConsensusTypes
 import StoreModel
+import ToolAdvice
 
 /// A family of maps that is changed through Paxos (src/mon/PaxosService.h).
 ///
@@ -199,7 +200,7 @@ extension PaxosService {
         environment.log(
             -1, .mon,
             "\(name)/first_committed is \(firstCommitted), but \(name)/last_committed is \(lastCommitted); "
-                + "using \(oldest) instead; run `monstore-tool PATH repair` to correct it")
+                + "using \(oldest) instead; run `\(ToolCommand.repair)` to correct it")
         firstCommitted = oldest
     }
 

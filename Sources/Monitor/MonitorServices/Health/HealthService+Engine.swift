@@ -2,6 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import ConsensusTypes
+import ToolAdvice
 
 /// The facts about a monitor's LevelDB store that only its daemon knows.
 package struct LevelDBStoreNote {
@@ -29,7 +30,7 @@ extension HealthService {
             "mon%plurals% %names% %hasorhave% a LevelDB store that ceph-mon cannot open", count: 1,
             detail: [
                 "mon.\(context.name) has a LevelDB store, and ceph-mon \(release.rawValue) opens only RocksDB; stop the "
-                    + "monitor and run 'monstore-tool \(note.dataDirectory) convert --to rocksdb'"
+                    + "monitor and run '\(ToolCommand.convertToRocksDB.on(note.dataDirectory))'"
             ])
     }
 

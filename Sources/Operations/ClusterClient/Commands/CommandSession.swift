@@ -3,6 +3,7 @@ import FoundationEssentials
 import Messenger
 import NIOCore
 import NIOPosix
+import ToolAdvice
 
 /// A client connection that sends commands with timeouts, and reports the likely cause when a reply is late.
 package struct CommandSession: Sendable {
@@ -140,7 +141,7 @@ package struct CommandSession: Sendable {
         case .connection, .monitor:
             client.awaitedV2Address.map(Self.advice(unreachable:))
                 ?? "A majority of the monitors must be running and able to reach each other. "
-                + "'monctl doctor' on a monitor's host examines more causes."
+                + "'\(ToolCommand.doctor)' on a monitor's host examines more causes."
         }
     }
 

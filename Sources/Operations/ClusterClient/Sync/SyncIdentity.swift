@@ -11,7 +11,7 @@ package final class SyncIdentity {
         case backup = 0x626b_0000
     }
 
-    let nonce: UInt32
+    package let nonce: UInt32
     /// The nonce for msgr v1. Ceph's monitor cannot reuse a session for a connection of the other protocol.
     var legacyNonce: UInt32 { nonce ^ 0x8000 }
     /// A nonce of this process alone, for a monitor that rejects ``nonce``.

@@ -1,3 +1,5 @@
+import ToolAdvice
+
 /// The reason why no plan can be made. A command that the monitor refuses is not an error, but a result.
 package struct PlanError: Error, CustomStringConvertible {
     package let description: String
@@ -6,4 +8,8 @@ package struct PlanError: Error, CustomStringConvertible {
 
     package init(_ description: String) { (self.description, isUsageError) = (description, false) }
     package init(usage description: String) { (self.description, isUsageError) = (description, true) }
+}
+
+extension PlanError: ToolFailure {
+    package var exitStatus: ExitStatus { isUsageError ? .usage : .corrupt }
 }

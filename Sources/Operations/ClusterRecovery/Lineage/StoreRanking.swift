@@ -1,5 +1,6 @@
 import CephEncoding
 import StoreContents
+import ToolAdvice
 
 /// Orders the stores of one history by their age, and detects stores of different histories.
 package struct StoreRanking {
@@ -111,13 +112,13 @@ package struct StoreRanking {
                 ? "these stores have different histories, and the cluster can keep only one"
                 : "none of these stores is proven to continue all others, so they may have run apart"
             return
-                "\(finding): choose by what each has. 'monstore-tool recover' prints the command for each side"
+                "\(finding): choose by what each has. '\(ToolCommand.recover)' prints the command for each side"
         }
         let usable = entries.filter { $0.isComplete && $0.profile.lastCommitted > 0 }
         guard let best = usable.first else {
             return
-                "none of these stores can be used as it is: 'monstore-tool recover' builds one "
-                + "from what is readable, and 'monstore-tool STORE check' shows what 'repair' can fix"
+                "none of these stores can be used as it is: '\(ToolCommand.recover)' builds one "
+                + "from what is readable, and '\(ToolCommand.check.on("STORE"))' shows what 'repair' can fix"
         }
         let doubtful = entries.filter {
             !$0.isComplete && $0.succession(after: best) != nil && best.succession(after: $0) != .proven
@@ -125,7 +126,7 @@ package struct StoreRanking {
         guard doubtful.isEmpty else {
             return "\(best.source.name) is the best store that can be started, but "
                 + "\(doubtful.map(\.source.name).joined(separator: ", ")) may have newer data: "
-                + "'monstore-tool recover' combines them."
+                + "'\(ToolCommand.recover)' combines them."
         }
         return "start from \(best.source.name): \(reason(for: best, next: usable.dropFirst().first))."
     }

@@ -3,6 +3,7 @@ import ClusterArchive
 import MonitorStore
 import StoreContents
 import SystemSupport
+import ToolAdvice
 
 /// The osdmaps that `ceph-objectstore-tool` has extracted from OSDs, in one store per cluster and history.
 ///
@@ -11,7 +12,7 @@ struct CollectedMaps {
     /// The OSDs that were read, by the path of their store. The last component of that path begins with the cluster's fsid.
     private(set) var stores: [String: [OSDDirectory]] = [:]
     /// The errors of OSDs that could not be read.
-    private(set) var failures: [RecoveryError] = []
+    private(set) var failures: [ToolError] = []
 
     /// - Parameter directory: an unused path.
     init(of osds: [OSDDirectory], in directory: String, report: (String) -> Void) throws {
@@ -63,7 +64,7 @@ struct CollectedMaps {
 
     private mutating func note(_ error: any Error, of osd: OSDDirectory) {
         let text = "cannot read the maps of osd.\(osd.number) in \(osd.path): \(error)"
-        failures.append(error as? RecoveryError ?? RecoveryError(.corrupt, text))
+        failures.append(error as? ToolError ?? ToolError(.corrupt, text))
     }
 
     private static let suffix = ".newest-map"

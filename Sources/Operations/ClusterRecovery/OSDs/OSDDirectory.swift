@@ -3,6 +3,7 @@ import CephPlacement
 import Glibc
 import NIOCore
 import SystemSupport
+import ToolAdvice
 
 /// An OSD's data directory. Only `ceph-objectstore-tool` can read its maps, and only while the OSD is stopped.
 struct OSDDirectory {
@@ -75,7 +76,7 @@ struct OSDDirectory {
                 + "ceph-objectstore-tool --no-mon-config --data-path \(path) --op update-mon-db --mon-store-path DIR"
             : "ceph-objectstore-tool failed with status \(status). If the OSD is running, stop it; if its disk is encrypted, "
                 + "unlock it; if its disk has failed, continue without it"
-        throw RecoveryError(.unavailable, "cannot read the maps of osd.\(number) in \(path): \(cause)")
+        throw ToolError(.unavailable, "cannot read the maps of osd.\(number) in \(path): \(cause)")
     }
 
     /// Returns the prefix that runs a command in the OSD's container, or nil unless the path is cephadm's

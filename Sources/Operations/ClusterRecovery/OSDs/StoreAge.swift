@@ -1,6 +1,7 @@
 import CephPlacement
 import MonitorStore
 import StoreContents
+import ToolAdvice
 
 /// Whether the cluster kept running after a store was last written.
 ///
@@ -57,7 +58,7 @@ private struct OSDState {
         }
         let replies = RunningOSD.sockets(of: osd.number).lazy.compactMap(RunningOSD.init)
         guard let running = replies.first(where: { $0.cluster == osd.cluster }) else {
-            throw RecoveryError(.inUse, "it is running, but its admin socket does not reply")
+            throw ToolError(.inUse, "it is running, but its admin socket does not reply")
         }
         epoch = running.newestMap
     }

@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import ToolAdvice
 
 extension Rescue.Inputs {
     /// Removes the keys of other clusters from the keyrings, because their entities have the same names.
@@ -26,7 +27,7 @@ extension Rescue {
                 what: "only in \(source.name): \(StoreInventory.shortList(items))",
                 meaning:
                     "another source has precedence, but may have lost these instead of removing or changing them. "
-                    + "Read what is still needed with 'monstore-tool STORE ask', after 'repair' if it is corrupt"
+                    + "Read what is still needed with '\(ToolCommand.ask.on("STORE"))', after 'repair' if it is corrupt"
             )
         }
     }

@@ -7,12 +7,14 @@ import MonitorStore
 import NIOCore
 import StoreCheck
 import StoreEditing
+import ToolAdvice
 
 /// Builds a store on which a monitor can start, after all monitors of a cluster were lost. It takes the newest OSD
 /// maps from any source, and the newest intact version of each other service from old stores and backups.
 package struct Rescue {
-    package struct Failure: Error, CustomStringConvertible {
+    package struct Failure: ToolFailure, CustomStringConvertible {
         package let description: String
+        package var exitStatus: ExitStatus { .corrupt }
     }
 
     /// The sources from which the store is built.

@@ -1,6 +1,7 @@
 import DatabaseReader
 import MonitorStore
 import SystemSupport
+import ToolAdvice
 
 /// A host's recovery sources, packed as a tar file for a recovery on another host.
 package struct HostBundle {
@@ -11,12 +12,12 @@ package struct HostBundle {
     private let maps: String?
 
     /// Searches a host and extracts the maps of its OSDs.
-    /// - Throws: ``RecoveryError`` if nothing is found, or if a monitor or an OSD is running.
+    /// - Throws: ``ToolError`` if nothing is found, or if a monitor or an OSD is running.
     package init(root: String, context: RecoveryContext) throws {
         self.root = root
         found = HostSearch(root: root)
         guard !found.isEmpty else {
-            throw RecoveryError(
+            throw ToolError(
                 .noInput,
                 "nothing to gather: found no monitor store, OSD, keyring, backup or archive under \(root); if the host's "
                     + "disk is mounted elsewhere, pass --root")
@@ -47,7 +48,7 @@ package struct HostBundle {
             guard let directory = try? MonitorDirectory(path: path),
                 let holder = try StoreHolder.find(of: directory.database)
             else { continue }
-            throw RecoveryError(.inUse, "cannot gather \(path): in use by \(holder); stop the monitor first")
+            throw ToolError(.inUse, "cannot gather \(path): in use by \(holder); stop the monitor first")
         }
         try found.requireStoppedOSDs(
             Deployment(dataDirectory: found.monitors.first ?? found.osds.first?.path ?? ""))
@@ -85,6 +86,6 @@ package struct HostBundle {
         guard status > 1 else { return }
         let cause =
             status == 127 ? "tar is not installed" : "tar failed with status \(status); see its errors above"
-        throw RecoveryError(.inputOutput, "cannot write the tar file: \(cause)")
+        throw ToolError(.inputOutput, "cannot write the tar file: \(cause)")
     }
 }

@@ -5,6 +5,7 @@ import FoundationEssentials
 import Glibc
 import MonitorStore
 import SystemSupport
+import ToolAdvice
 
 /// The recovery sources on a host, found in the standard locations of packages, cephadm, Rook, Proxmox and MicroCeph.
 struct HostSearch {
@@ -141,7 +142,7 @@ struct HostSearch {
         let running = osds.filter(\.isRunning)
         guard !running.isEmpty else { return }
         let names = running.map { "osd.\($0.number)" }.joined(separator: ", ")
-        throw RecoveryError(
+        throw ToolError(
             .inUse,
             "\(names) must be stopped so that the newest osdmaps can be read; run: "
                 + "\(running.contains(where: \.isEncrypted) ? deployment.keepDisksOpenCommand : "")\(deployment.stopOSDsCommand)"

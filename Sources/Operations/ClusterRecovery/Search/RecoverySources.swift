@@ -8,6 +8,7 @@ import Messenger
 import MonitorStore
 import NIOCore
 import SystemSupport
+import ToolAdvice
 
 /// The opened inputs of a recovery: stores, backups, archives, keyrings, and the maps extracted from OSDs.
 package struct RecoverySources {
@@ -78,7 +79,7 @@ package struct RecoverySources {
             opener.context.report(
                 "warning: skipping \(name), which may be the newest store: its move from "
                     + "\(Escape.line(record.source ?? "another directory")) was interrupted. Unless that directory is lost, first run "
-                    + "'monstore-tool DATA_DIRECTORY compact' on its host")
+                    + "'\(ToolCommand.compact.on("DATA_DIRECTORY"))' on its host")
             return nil
         }
         do {

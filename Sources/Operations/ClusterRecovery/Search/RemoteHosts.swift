@@ -1,4 +1,5 @@
 import SystemSupport
+import ToolAdvice
 
 /// Fetches other hosts' bundles over ssh, and unpacks bundles into a scratch directory.
 struct RemoteHosts {
@@ -34,7 +35,7 @@ struct RemoteHosts {
             "tar", "--extract", "--no-same-owner", "--file", file, "--directory", directory,
         ])
         guard status == 0 else {
-            throw RecoveryError(
+            throw ToolError(
                 .corrupt,
                 status == 127
                     ? "cannot unpack \(host): tar is not installed"
@@ -64,7 +65,7 @@ struct RemoteHosts {
             }
         }
         guard failed.isEmpty else {
-            throw RecoveryError(
+            throw ToolError(
                 .unavailable,
                 "cannot collect from \(failed.joined(separator: ", ")): see the errors above; fix them, or remove "
                     + "the failed hosts from --hosts")

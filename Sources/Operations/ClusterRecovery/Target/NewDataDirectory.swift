@@ -2,6 +2,7 @@ import CephCluster
 import CephEncoding
 import MonitorStore
 import SystemSupport
+import ToolAdvice
 
 /// Writes the store and the other files of a recovered monitor's data directory.
 package struct NewDataDirectory {
@@ -19,7 +20,7 @@ package struct NewDataDirectory {
     /// Creates a data directory, or completes one that has no store. The store is built under another name first.
     package func create(at path: String, engine: StoreEngine) throws {
         guard !FileSystem.exists("\(path)/store.db/CURRENT") else {
-            throw RecoveryError(
+            throw ToolError(
                 .refused,
                 "cannot create a store in \(path): it has one that cannot be opened; move store.db away")
         }

@@ -1,4 +1,5 @@
 import CephEncoding
+import ToolAdvice
 
 /// The monitor that will run on a recovered store: the command that starts it, and the operator's steps after that.
 package struct RecoveredMonitor {
@@ -67,10 +68,10 @@ package struct RecoveredMonitor {
         guard let startCommand else { return }
         let status = try ChildProcess.run(["/bin/sh", "-c", startCommand])
         guard status == 0 else {
-            throw RecoveryError(
+            throw ToolError(
                 .unavailable,
                 "cannot start mon.\(name): the start command failed with status \(status); see the monitor's log, and then "
-                    + "follow the steps above. To restore the old store instead: monstore-tool recover --undo --into \(dataDirectory)"
+                    + "follow the steps above. To restore the old store instead: \(ToolCommand.undoRecovery.on(dataDirectory))"
             )
         }
         try probe.wait(seconds: 120)

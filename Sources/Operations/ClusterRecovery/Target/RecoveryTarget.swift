@@ -2,6 +2,7 @@ import CephCommon
 import FoundationEssentials
 import MonitorStore
 import SystemSupport
+import ToolAdvice
 
 /// The data directory in which a recovered monitor will run. Its keyring and any orchestrator files are kept.
 package struct RecoveryTarget {
@@ -46,10 +47,10 @@ package struct RecoveryTarget {
     /// - Returns: the path of the restored database.
     package func undo() throws -> String {
         guard let directory, let kept = earlierStores.last else {
-            throw RecoveryError(.refused, "nothing to undo: \(path) has no store from before a recovery")
+            throw ToolError(.refused, "nothing to undo: \(path) has no store from before a recovery")
         }
         if let holder = try StoreHolder.find(of: directory.database) {
-            throw RecoveryError(
+            throw ToolError(
                 .inUse, "cannot undo the recovery of \(path): in use by \(holder); stop the monitor first")
         }
         let store = try SnapshotStore(path: directory.database)
@@ -57,10 +58,10 @@ package struct RecoveryTarget {
             try store.version(.firstCommitted(StorePrefix.paxos))
                 == store.version(.lastCommitted(StorePrefix.paxos))
         else {
-            throw RecoveryError(
+            throw ToolError(
                 .refused,
                 "cannot undo the recovery of \(path): the new monitor has committed changes that OSDs may have received. "
-                    + "To start over, run `monstore-tool recover` again, and name the kept store")
+                    + "To start over, run `\(ToolCommand.recover)` again, and name the kept store")
         }
         StoreExchange.discard(try StoreExchange.putBack(kept, in: directory))
         return directory.database

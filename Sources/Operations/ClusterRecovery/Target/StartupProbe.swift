@@ -4,6 +4,7 @@ import CephEncoding
 import Messenger
 import NIOCore
 import NIOPosix
+import ToolAdvice
 
 /// Waits until a newly started monitor replies to `status`, authenticated as `client.admin`.
 struct StartupProbe {
@@ -30,7 +31,7 @@ struct StartupProbe {
         do {
             _ = try reply.wait()
         } catch {
-            throw RecoveryError(
+            throw ToolError(
                 .unavailable,
                 "the monitor was started, but did not reply within \(seconds) s (\(error)); see its log, and then follow the steps above"
             )

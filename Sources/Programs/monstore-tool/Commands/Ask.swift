@@ -11,7 +11,7 @@ import StoreHistory
 import SystemSupport
 
 /// `ask`
-struct Ask: ParsableCommand {
+struct Ask: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "ask", abstract: "Runs a read-only 'ceph' command against the store, without a monitor.",
         discussion: """
@@ -31,7 +31,7 @@ struct Ask: ParsableCommand {
 
     func run() throws {
         var request = try AskRequest(command)
-        if !request.hasTime, let time = try ArchiveOptions.time(in: store.path) {
+        if !request.hasTime, let time = try settings.archives.time(in: store.path) {
             (request.now, request.hasTime) = (time, true)
         }
         let (snapshot, unobserved) = try store.openWithUnobservedTime()

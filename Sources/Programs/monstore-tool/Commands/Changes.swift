@@ -6,7 +6,7 @@ import SeededRandom
 import SystemSupport
 
 /// `set`
-struct SetKey: ParsableCommand, StoreWritingCommand {
+struct SetKey: StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "set", abstract: "Sets a key to a version number or to the contents of a file.",
         usage: "monstore-tool PATH set PREFIX KEY ver N | in FILE")
@@ -35,13 +35,13 @@ struct SetKey: ParsableCommand, StoreWritingCommand {
             bytes = ByteBuffer(bytes: try FileSystem.contents(of: value))
         }
         var transaction = StoreTransaction()
-        transaction.put(try URLEscape.unescape(prefix), try URLEscape.unescape(key), bytes)
+        transaction.put(try settings.unescaped(prefix), try settings.unescaped(key), bytes)
         try store.change(transaction, undo)
     }
 }
 
 /// `rm`
-struct Remove: ParsableCommand, StoreWritingCommand {
+struct Remove: StoreWritingCommand {
     static let configuration = CommandConfiguration(commandName: "rm", abstract: "Removes a key.")
 
     @OptionGroup var store: StoreArgument
@@ -50,7 +50,7 @@ struct Remove: ParsableCommand, StoreWritingCommand {
     @OptionGroup var undo: UndoOption
 
     func run() throws {
-        let (prefix, key) = (try URLEscape.unescape(prefix), try URLEscape.unescape(key))
+        let (prefix, key) = (try settings.unescaped(prefix), try settings.unescaped(key))
         // Ceph's tool counts this as success, and scripts may rely on it.
         guard try store.openForReading().value(of: StoreKey(prefix, key)) != nil else {
             return Terminal.note("key \(prefix) / \(key) does not exist; nothing was changed")
@@ -62,7 +62,7 @@ struct Remove: ParsableCommand, StoreWritingCommand {
 }
 
 /// `rm-prefix`
-struct RemovePrefix: ParsableCommand, StoreWritingCommand {
+struct RemovePrefix: StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "rm-prefix", abstract: "Removes all keys with a prefix.")
 
@@ -71,7 +71,7 @@ struct RemovePrefix: ParsableCommand, StoreWritingCommand {
     @OptionGroup var undo: UndoOption
 
     func run() throws {
-        let prefix = try URLEscape.unescape(prefix)
+        let prefix = try settings.unescaped(prefix)
         let database = try store.openForWriting()
         // The engines' libraries map or cache what they read, which a snapshot does not.
         let old = try store.openForReading()
@@ -88,7 +88,7 @@ extension StoreArgument {
 }
 
 /// `random-gen`
-struct RandomGen: ParsableCommand, StoreWritingCommand {
+struct RandomGen: StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "random-gen",
         abstract: "Writes random keys for testing. Never use it on a production store.",
@@ -110,7 +110,7 @@ struct RandomGen: ParsableCommand, StoreWritingCommand {
 
     func run() throws {
         // Unlike Ceph's tool, this command creates the store if the path does not exist.
-        if !FileSystem.exists(store.path) { try StoreArgument.create(at: store.path) }
+        if !FileSystem.exists(store.path) { try store.create() }
         let database = try store.openForWriting()
         try undo.record(in: store.directory) { log in
             var random = SeededRandom(seed: seed ?? UInt64.random(in: 0...UInt64.max))

@@ -6,7 +6,7 @@ import StoreCheck
 extension CheckReport {
     /// Checks every frame of an archive, and then the state that `--at` selects.
     init(ofArchive store: StoreArgument) throws {
-        let findings = try ArchiveOptions.archive(store.path).check()
+        let findings = try store.settings.archives.archive(store.path).check()
         do {
             let state = try store.openForReading()
             let report = try StoreChecker.check(state, start: { try Monitor.tryStart(on: $0) }).ofBackup

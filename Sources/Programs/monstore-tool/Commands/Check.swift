@@ -9,9 +9,10 @@ import Monitor
 import MonitorStore
 import StoreCheck
 import SystemSupport
+import ToolAdvice
 
 /// `check`
-struct Check: ParsableCommand {
+struct Check: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "check", abstract: "Checks a store for corruption, without changing it.",
         discussion: """
@@ -68,7 +69,7 @@ extension CheckReport {
         return [
             Finding(
                 .info, "snapshots",
-                "only one of \(count) was examined, and `monstore-tool \(Escape.shellWord(path)) snapshots` verifies the checksums of all"
+                "only one of \(count) was examined, and `\(ToolCommand.snapshots.on(path))` verifies the checksums of all"
                     + (alternatives ?? ""))
         ]
     }

@@ -1,10 +1,12 @@
 import ArgumentParser
 import CephCommon
 import MonitorStore
+import StoreCompaction
 import SystemSupport
+import ToolAdvice
 
 /// `compact`
-struct Compact: ParsableCommand, StoreWritingCommand {
+struct Compact: StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "compact",
         abstract: "Drops overwritten and deleted values, and compresses the rest. No key or value changes.",
@@ -28,11 +30,13 @@ struct Compact: ParsableCommand, StoreWritingCommand {
     }
 
     func run() throws {
-        let disk = scratch.map { ScratchDisk(path: $0, acceptsVolatile: yes) }
-        let compaction = try StoreCompaction(store.directory, scratch: disk)
+        let disk = scratch.map {
+            ScratchDisk(path: $0) { [yes] question in yes || Confirmation.ask(question) == .given }
+        }
+        let compaction = try StoreCompaction(store.directory, scratch: disk, settings)
         do {
             try SizeReport.around("compact", store, format, compaction.run)
-        } catch let error as ToolError where error.status == SpaceShortage.status {
+        } catch let error as ToolError where error.exitStatus == .inputOutput {
             compaction.noteAdvice()
             throw error
         } catch let error as StoreError
@@ -43,7 +47,7 @@ struct Compact: ParsableCommand, StoreWritingCommand {
                 ? "Run" : "Check the disk (dmesg), and try again. If the error lasts, run"
             throw StoreError(
                 error.kind,
-                "cannot compact: \(error). \(retry) \(RepairAdvice.newDirectory()) "
+                "cannot compact: \(error). \(retry) \(RepairAdvice.newDirectory(for: store.path)) "
                     + "on a disk with free space; the repaired copy is compacted too")
         }
         compaction.noteResult()
@@ -52,7 +56,7 @@ struct Compact: ParsableCommand, StoreWritingCommand {
 }
 
 /// `compact-prefix`
-struct CompactPrefix: ParsableCommand, StoreWritingCommand {
+struct CompactPrefix: StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "compact-prefix", abstract: "Compacts the keys with one prefix.")
 
@@ -61,14 +65,14 @@ struct CompactPrefix: ParsableCommand, StoreWritingCommand {
     @OptionGroup var format: FormatOption
 
     func run() throws {
-        let prefix = try URLEscape.unescape(prefix)
+        let prefix = try settings.unescaped(prefix)
         let range = StoreKey.range(of: prefix)
         try store.compact(from: range.from, to: range.to, as: "compact-prefix", format)
     }
 }
 
 /// `compact-range`
-struct CompactRange: ParsableCommand, StoreWritingCommand {
+struct CompactRange: StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "compact-range", abstract: "Compacts the keys of a prefix from START to END.")
 
@@ -79,9 +83,9 @@ struct CompactRange: ParsableCommand, StoreWritingCommand {
     @OptionGroup var format: FormatOption
 
     func run() throws {
-        let prefix = try URLEscape.unescape(prefix)
-        let from = StoreKey(prefix, try URLEscape.unescape(start)).combined
-        let to = StoreKey(prefix, try URLEscape.unescape(end)).combined
+        let prefix = try settings.unescaped(prefix)
+        let from = StoreKey(prefix, try settings.unescaped(start)).combined
+        let to = StoreKey(prefix, try settings.unescaped(end)).combined
         try store.compact(from: from, to: to, as: "compact-range", format)
     }
 }
@@ -91,9 +95,9 @@ extension StoreArgument {
     {
         let directory = try directory
         try SizeReport.around(command, self, format) {
-            try directory.compactByEngine(from: from, to: to, options: StoreSettings.shared.options)
+            try directory.compactByEngine(from: from, to: to, options: settings.options)
         }
-        StoreCompaction(directory, scratch: nil).noteExpansion()
+        StoreCompaction(directory, scratch: nil, settings).noteExpansion()
     }
 }
 

@@ -8,7 +8,7 @@ import MonitorStore
 import SystemSupport
 
 /// `compare`
-struct Compare: ParsableCommand {
+struct Compare: ConfiguredCommand {
     static let configuration = CommandConfiguration(
         commandName: "compare", abstract: "Compares stores and recommends the best one to recover from.",
         usage: "monstore-tool STORE compare STORE …",
@@ -19,11 +19,12 @@ struct Compare: ParsableCommand {
             monitors may have committed it, and a monitor that starts alone commits it.
             """)
 
+    @OptionGroup var settings: StoreSettings
     @Argument(help: "monitor data directories or backups", completion: .directory) var stores: [String]
     @OptionGroup var format: FormatOption
 
     func run() throws {
-        let opener = SourceOpener(.standard, scratch: .temporary())
+        let opener = SourceOpener(.standard(settings), scratch: .temporary())
         defer { withExtendedLifetime(opener) {} }
         var sources: [StoreSource] = []
         var failure: StoreError?

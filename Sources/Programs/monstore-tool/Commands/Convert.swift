@@ -4,10 +4,12 @@ import CephEncoding
 import ClusterRecovery
 import FoundationEssentials
 import MonitorStore
+import StoreCompaction
 import SystemSupport
+import ToolAdvice
 
 /// `convert`
-struct Convert: ParsableCommand, StoreWritingCommand {
+struct Convert: StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "convert",
         abstract: "Converts a store between LevelDB and RocksDB. Ceph 17 and later require RocksDB.",
@@ -37,7 +39,7 @@ struct Convert: ParsableCommand, StoreWritingCommand {
         let directory = try store.directory
         let engine = StoreEngine(rawValue: to) ?? .rocksdb
         guard directory.engine != engine || into != nil else {
-            throw ToolError(status: 64, description: "\(store.path) is already a \(engine.name) store")
+            throw ToolError(.usage, "\(store.path) is already a \(engine.name) store")
         }
         var output = Output()
         if let into {
@@ -56,15 +58,15 @@ struct Convert: ParsableCommand, StoreWritingCommand {
         try StoreAge.refuseOld(directory.database, unless: yes)
         // The copy and the verification share one snapshot, because the monitor may be running.
         let reader = try SnapshotStore(path: directory.database)
-        let copier = try StoreCopy.copy(
-            directory, reader.makeCursor(), isDataDirectory: isDataDirectory, to: target, engine,
-            reportsProgress: false,
-            output: &output)
-        try StoreComparison.run(reader, SnapshotStore(path: isDataDirectory ? "\(target)/store.db" : target))
+        var copier = StoreCopier(engine: engine, options: settings.options)
+        try copier.copy(directory, reader.makeCursor(), isDataDirectory: isDataDirectory, to: target)
+        let database = isDataDirectory ? "\(target)/store.db" : target
+        copier.noteExpansion(of: database)
+        try StoreComparison.run(reader, SnapshotStore(path: database))
         try output.line("\(copier.extent) converted and verified: \(target) is a \(engine.name) store")
         try output.line(
             "warning: if the cluster keeps running, do not start this copy as its only monitor "
-                + "later: OSDs would delete pools created after the copy. Use `monstore-tool recover`, "
+                + "later: OSDs would delete pools created after the copy. Use `\(ToolCommand.recover)`, "
                 + "which imports the OSDs' newer maps")
     }
 
@@ -73,28 +75,19 @@ struct Convert: ParsableCommand, StoreWritingCommand {
     ) throws {
         let exchange = try StoreExchange(directory, by: engine)
         let reader = try SnapshotStore(path: directory.database)
-        var copier = StoreCopier(writesDataDirectory: false, keysPerTransaction: 128, reportsProgress: false)
+        var copier = StoreCopier(engine: engine, options: settings.options)
         try Interruption.whileCatching {
-            try copier.run(from: reader.makeCursor(), to: exchange.newDatabase, engine, output: &output)
+            try copier.run(from: reader.makeCursor(), to: exchange.newDatabase)
         }
         try StoreComparison.run(reader, SnapshotStore(path: exchange.newDatabase))
         try DeferredStop.during(exchange.run)
-        copier.liveData.noteExpansion(of: directory.database, engine: engine)
+        copier.noteExpansion(of: directory.database)
         try output.line(
             "\(copier.extent) converted and verified: \(store.path) is now a \(engine.name) store")
         let size = try StoreArgument.size(of: exchange.oldDatabase)
         try output.line(
             "old store kept at \(exchange.oldDatabase) (\(CephUnits.bytes(size))); remove it "
                 + "after a monitor has run on the new one")
-    }
-}
-
-/// Verifies that a copy has all keys and values of a store.
-enum StoreComparison {
-    static func run(_ one: SnapshotStore, _ other: SnapshotStore) throws {
-        guard let key = try one.firstDifference(from: other) else { return }
-        throw ToolError.corrupt(
-            "verification failed: the new store differs at \(key); the old store is unchanged")
     }
 }
 

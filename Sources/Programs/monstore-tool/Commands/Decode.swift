@@ -6,6 +6,7 @@ import FoundationEssentials
 import MonitorStore
 import NIOCore
 import SystemSupport
+import ToolAdvice
 
 /// `decode`: the counterpart to `ceph-dencoder`, which needs no store.
 struct Decode: ParsableCommand {
@@ -51,7 +52,7 @@ struct Decode: ParsableCommand {
     private func decodeFile(_ name: String, _ path: String) throws {
         guard let type = Self.types.first(where: { $0.cephTypeName == name }) else {
             throw ValidationError(
-                "unknown type '\(name)'; `monstore-tool decode --list` shows the supported types")
+                "unknown type '\(name)'; `\(ToolCommand.listTypes)` shows the supported types")
         }
         let bytes = ByteBuffer(bytes: try Self.contents(of: path).dropFirst(skip))
         let record = try type.decode(from: bytes)
@@ -110,8 +111,7 @@ private struct CorpusReport {
         let rows = try collect()
         guard !rows.isEmpty else {
             throw ToolError(
-                status: 66,
-                description: "\(directory) has no VERSION/objects/TYPE directories of supported types")
+                .noInput, "\(directory) has no VERSION/objects/TYPE directories of supported types")
         }
         var output = Output()
         if let style = format.style {
@@ -137,8 +137,7 @@ private struct CorpusReport {
     private func collect() throws -> [Row] {
         let root = FileSystem.exists("\(directory)/archive") ? "\(directory)/archive" : directory
         guard let versions = try? FileSystem.names(in: root) else {
-            throw ToolError(
-                status: 66, description: "cannot read \(root): missing, unreadable or not a directory")
+            throw ToolError(.noInput, "cannot read \(root): missing, unreadable or not a directory")
         }
         var rows: [Row] = []
         for type in Decode.types {

@@ -1,10 +1,12 @@
 import ArgumentParser
 import MonitorStore
 import StoreCheck
+import StoreCompaction
 import SystemSupport
+import ToolAdvice
 
 /// `destructive-repair`
-struct DestructiveRepair: ParsableCommand, StoreWritingCommand {
+struct DestructiveRepair: StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "destructive-repair",
         abstract: "Rewrites a corrupt database with the data that is still readable. Prefer 'repair'.",
@@ -27,13 +29,12 @@ struct DestructiveRepair: ParsableCommand, StoreWritingCommand {
         let exchange = try StoreExchange(directory, by: directory.engine, reason: "repair")
         try refuseReadError(in: directory)
         let salvaged = try SalvagedStore(path: directory.database)
-        var copier = StoreCopier(writesDataDirectory: false, keysPerTransaction: 128, reportsProgress: false)
-        var output = Output()
+        var copier = StoreCopier(engine: directory.engine, options: settings.options)
         try copier.run(
-            from: salvaged.makeCursor(), to: exchange.newDatabase, directory.engine, output: &output)
+            from: salvaged.makeCursor(), to: exchange.newDatabase)
         try recordLosses(salvaged, of: directory, in: exchange.newDatabase)
         try DeferredStop.during(exchange.run)
-        copier.liveData.noteExpansion(of: directory.database, engine: directory.engine)
+        copier.noteExpansion(of: directory.database)
         for part in salvaged.lostParts { Terminal.note("corrupt: \(part)") }
         for key in salvaged.lostKeys { Terminal.note("lost or outdated: \(key)") }
         Terminal.note("old database kept at \(exchange.oldDatabase)")
@@ -50,7 +51,7 @@ struct DestructiveRepair: ParsableCommand, StoreWritingCommand {
         } catch let error as StoreError where error.code == .ioError {
             throw StoreError(
                 .inputOutput,
-                "\(error); nothing was changed. Check the disk (dmesg); if the error lasts, run 'monstore-tool PATH repair'"
+                "\(error); nothing was changed. Check the disk (dmesg); if the error lasts, run '\(ToolCommand.repair.on(store.path))'"
             )
         }
     }
@@ -60,7 +61,7 @@ struct DestructiveRepair: ParsableCommand, StoreWritingCommand {
         throws
     {
         do {
-            let database = try original.engine.open(copy, options: StoreSettings.shared.options)
+            let database = try original.engine.open(copy, options: settings.options)
             try RepairDoubts.record(salvaged.gaps, of: original, in: database)
         } catch {
             StoreExchange.discard(copy)

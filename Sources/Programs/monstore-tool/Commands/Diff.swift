@@ -5,9 +5,10 @@ import ClusterArchive
 import MonitorStore
 import StoreContents
 import StoreHistory
+import ToolAdvice
 
 /// `diff`: two versions of a map, field by field.
-struct Diff: ParsableCommand {
+struct Diff: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "diff", abstract: "Compares two versions of a map, field by field.",
         usage:
@@ -84,7 +85,7 @@ struct Diff: ParsableCommand {
         do {
             return ValueTree(of: ComparedMap(try versions.map(map, version: version)), release: .newest)
         } catch let error as MapVersionError {
-            throw ToolError.notFound(error.description)
+            throw ToolError(.refused, error.description)
         }
     }
 }

@@ -5,7 +5,7 @@ import MonitorStore
 import SystemSupport
 
 /// `dump-paxos`: prints the transactions in the Paxos log.
-struct DumpPaxos: ParsableCommand {
+struct DumpPaxos: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "dump-paxos", abstract: "Prints the transactions in the Paxos log.",
         discussion: """
@@ -46,7 +46,7 @@ struct DumpPaxos: ParsableCommand {
 
     func run() throws {
         let reader = try store.openForReading()
-        let selection = try selection.resolved(in: reader)
+        let selection = try selection.resolved(in: reader, settings)
         let log = try PaxosLogExcerpt(reader, selection, start: start, end: end, last: last)
         var output = Output()
         let count = try format.style.map { try write(log, $0, to: &output) } ?? write(log, to: &output)

@@ -6,9 +6,10 @@ import FoundationEssentials
 import MonitorStore
 import NIOCore
 import SystemSupport
+import ToolAdvice
 
 /// `get MAP` of ceph-monstore-tool, and `get PREFIX KEY [out FILE]` of ceph-kvstore-tool.
-struct Get: ParsableCommand {
+struct Get: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "get",
         abstract: "Prints a map (monmap, osdmap, mdsmap, mgr, crushmap, pgmap) or the value of a key.",
@@ -58,7 +59,8 @@ struct Get: ParsableCommand {
     func run() throws {
         let reader = try store.openForReading()
         let names = words.dropLast(hasOutWords ? 2 : 0)
-        let selection = try KeySelection(prefix: names.first, key: names.dropFirst().first, in: reader)
+        let selection = try KeySelection(
+            prefix: names.first, key: names.dropFirst().first, in: reader, settings)
         guard let key = selection.single else {
             return try getMap(selection.prefix ?? words[0], from: reader)
         }
@@ -93,14 +95,15 @@ struct Get: ParsableCommand {
         if name == "pgmap" { return try getStatistics(from: reader) }
         let service = name == "crushmap" ? "osdmap" : name
         guard let version = try version ?? reader.version(.lastCommitted(service)) else {
-            throw ToolError.notFound(
+            throw ToolError(
+                .refused,
                 "no map named \(name) in the store; expected monmap, osdmap, crushmap, mdsmap, "
                     + "pgmap or mgr. To read a key, use `get PREFIX KEY`")
         }
         let key = service == "osdmap" ? StoreKeyName.full(version) : "\(version)"
         guard let value = try reader.value(of: StoreKey(service, key)) else {
-            throw ToolError.notFound(
-                "\(name) version \(version) not found: key \(service)/\(key) does not exist")
+            throw ToolError(
+                .refused, "\(name) version \(version) not found: key \(service)/\(key) does not exist")
         }
         try write(name, version: version, value)
     }
@@ -112,16 +115,16 @@ struct Get: ParsableCommand {
         guard let newest = try reader.version(.lastCommitted(service)),
             let value = try reader.value(of: StoreKey(service, "\(version ?? newest)"))
         else {
-            throw ToolError.notFound(
-                "no PG statistics\(version.map { " of version \($0)" } ?? "") in the store")
+            throw ToolError(
+                .refused, "no PG statistics\(version.map { " of version \($0)" } ?? "") in the store")
         }
         // Ceph's tool writes a pgmap version as it is stored: a list of the reports that changed.
         guard isDigest || readable || mapStyle != nil else {
             return try write("pgmap", version: version ?? newest, value)
         }
         guard isDigest || version ?? newest == newest else {
-            throw ToolError.notFound(
-                "the store has the PG statistics of only its newest pgmap version, \(newest)")
+            throw ToolError(
+                .refused, "the store has the PG statistics of only its newest pgmap version, \(newest)")
         }
         let record: any CephRecord =
             try isDigest ? MgrStat.decode(from: value).digest : PGMap(storedIn: PGMapSource(reader: reader))
@@ -137,8 +140,7 @@ struct Get: ParsableCommand {
     private func write(_ name: String, version: UInt64, _ value: ByteBuffer) throws {
         guard out != nil || readable || mapStyle != nil || !StandardStream.output.isTerminal else {
             throw ToolError(
-                status: 64,
-                description: "will not write the binary \(name) to a terminal; use --readable or --out FILE")
+                .usage, "will not write the binary \(name) to a terminal; use --readable or --out FILE")
         }
         var output = try Output(path: out)
         if readable || mapStyle != nil {

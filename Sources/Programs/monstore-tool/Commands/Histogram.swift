@@ -4,7 +4,7 @@ import CephEncoding
 import MonitorStore
 
 /// `histogram`
-struct Histogram: ParsableCommand {
+struct Histogram: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "histogram", abstract: "Prints the distribution of key and value sizes.",
         discussion: """
@@ -17,7 +17,7 @@ struct Histogram: ParsableCommand {
 
     func run() throws {
         let began = ContinuousClock.now
-        let wanted = try prefix.map(URLEscape.unescape).flatMap { $0.isEmpty ? nil : $0 }
+        let wanted = try prefix.map(settings.unescaped).flatMap { $0.isEmpty ? nil : $0 }
         var sizes = SizeDistribution()
         try store.openForReading().forEach(prefix: wanted) { prefix, key, value in
             sizes.add(String(cephBytes: prefix), keySize: prefix.count + key.count, valueSize: value.count)

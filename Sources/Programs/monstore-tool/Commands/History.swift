@@ -8,7 +8,7 @@ import StoreHistory
 import SystemSupport
 
 /// `history`: the changes of the cluster.
-struct History: ParsableCommand {
+struct History: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "history", abstract: "Lists the cluster's changes in chronological order.",
         discussion: """
@@ -124,9 +124,9 @@ struct History: ParsableCommand {
             hasAudit: hasAudit, level: level.flatMap { ClogType(level: $0) } ?? (hasAudit ? .debug : .info))
         let (since, until) = (firstTime.flatMap(HistoryTime.init), until.flatMap(HistoryTime.init))
         if store.isArchive {
-            let archive = try ArchiveOptions.archive(store.path)
-            let atTime = try ArchiveOptions.time(in: store.path)
-            if let atTime { try ArchiveOptions.warnIfAfterEnd(atTime, of: archive) }
+            let archive = try settings.archives.archive(store.path)
+            let atTime = try settings.archives.time(in: store.path)
+            if let atTime { try settings.archives.warnIfAfterEnd(atTime, of: archive) }
             let range = HistoryRange(since: since, until: until, last: try atTime ?? archive.lastCommit?.time)
             let warn = { (text: String) in Terminal.note(text) }
             return try ArchiveHistory(archive, services: services, log: log)

@@ -5,7 +5,7 @@ import MonitorStore
 import NIOCore
 
 /// `dump-keys`: prints one `prefix / key` line for each key.
-struct DumpKeys: ParsableCommand {
+struct DumpKeys: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "dump-keys", abstract: "Lists keys as 'prefix / key'.",
         discussion: """
@@ -25,7 +25,7 @@ struct DumpKeys: ParsableCommand {
 }
 
 /// `list`: prints each prefix and key, URL-escaped and separated by a tab.
-struct List: ParsableCommand {
+struct List: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "list", abstract: "Lists all keys, or those with one prefix, URL-escaped.")
 
@@ -39,7 +39,7 @@ struct List: ParsableCommand {
 }
 
 /// `list-crc`: as `list`, with a checksum of prefix, key and value.
-struct ListCRC: ParsableCommand {
+struct ListCRC: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "list-crc", abstract: "Lists keys with a checksum of prefix, key and value.")
 
@@ -53,7 +53,7 @@ struct ListCRC: ParsableCommand {
 }
 
 /// `dump`: as `list`, with each value in hexadecimal after its key.
-struct Dump: ParsableCommand {
+struct Dump: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "dump", abstract: "Lists keys with their values, as a hex dump or decoded.",
         discussion: """
@@ -75,7 +75,7 @@ struct Dump: ParsableCommand {
 }
 
 /// `store-crc`: one checksum over everything, and a file with the listing and each key's checksum.
-struct StoreCRC: ParsableCommand {
+struct StoreCRC: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "store-crc",
         abstract: "Prints a checksum of the store, and writes each key's checksum to a file.")
@@ -128,7 +128,7 @@ struct KeyListing {
         _ store: StoreArgument, _ arguments: KeySelectionArguments, fields: Fields, _ format: FormatOption
     ) throws {
         let reader = try store.openForReading()
-        let selection = try arguments.resolved(in: reader)
+        let selection = try arguments.resolved(in: reader, store.settings)
         var listing = KeyListing(reader: reader, selection: selection, fields: fields)
         var output = Output()
         if let style = format.style {

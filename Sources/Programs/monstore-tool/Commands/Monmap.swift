@@ -11,9 +11,10 @@ import StoreCheck
 import StoreContents
 import StoreEditing
 import SystemSupport
+import ToolAdvice
 
 /// `monmap`
-struct Monmap: ParsableCommand, StoreWritingCommand {
+struct Monmap: StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "monmap",
         abstract: "Shows the monmap of a store, or edits it while the monitor is stopped.",
@@ -79,7 +80,8 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
         let new = try change.apply(to: stored.map)
         let report = try reportCondition(directory)
         // The removed monitors may have committed versions that this store lacks.
-        let former = try lastMembers(stored.map, directory)
+        let editor = MonMapEditor(directory)
+        let former = try editor.lastMembers(before: stored.map)
         let isAlone = former.ranks.filter(new.contains).count < former.majority
         let age = try isAlone ? reportAge(directory) : nil
         try describe(stored.map, new)
@@ -88,14 +90,15 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
             report.isComplete || yes
                 || Confirmation.ask("Use this store in spite of these findings?") == .given
         else {
-            throw ToolError.corrupt(
-                "nothing changed: \(store.path) may lack data; use another monitor's store or `monstore-tool recover`, "
+            throw ToolError(
+                .corrupt,
+                "nothing changed: \(store.path) may lack data; use another monitor's store or `\(ToolCommand.recover)`, "
                     + "or pass --yes to accept the findings")
         }
         try age?.requireConfirmation(unless: yes, asksIfUnknown: true)
-        let kept = try write(new, over: stored, directory)
+        let kept = try editor.write(new, over: stored, options: settings.options, name: store.path)
         Terminal.print("monmap updated; old database kept at \(kept)")
-        Terminal.print("to undo: monstore-tool \(Escape.shellWord(store.path)) monmap --undo")
+        Terminal.print("to undo: \(ToolCommand.undoMonMap.on(store.path))")
         try printSteps(stored.map, new, directory)
     }
 
@@ -104,23 +107,10 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
         let report = try CheckReport(of: directory)
         if !report.isClean { report.brief(of: store.path).forEach { Terminal.note($0) } }
         guard let sync = report.pendingSync else { return report }
-        throw ToolError.corrupt(
+        throw ToolError(
+            .corrupt,
             "cannot edit the monmap of \(store.path): \(sync.sentence), and a monitor clears such a store at "
-                + "startup; use another monitor's store, or `monstore-tool recover`")
-    }
-
-    /// Returns the monmap with which the cluster last ran. Offline edits are skipped, because no quorum has
-    /// used them.
-    private func lastMembers(_ map: MonMap, _ directory: MonitorDirectory) throws -> MonMap {
-        var map = map
-        let present = try SnapshotStore(path: directory.database)
-        for path in databasesBeforeEdits(directory).reversed() {
-            guard let kept = try? SnapshotStore(path: path), let earlier = try? StoredMonMap(in: kept),
-                try present.differsOnlyInMonMaps(from: kept)
-            else { break }
-            map = earlier.map
-        }
-        return map
+                + "startup; use another monitor's store, or `\(ToolCommand.recover)`")
     }
 
     /// Prints the age of the store. If an outdated store runs alone, OSDs delete the pools that it lacks.
@@ -142,7 +132,7 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
                 "The store is OUTDATED: \(evidence). OSDs will DELETE the pools created since"
             case .unknown:
                 "If the cluster kept running after that, OSDs will DELETE the pools created "
-                    + "since; in that case use `monstore-tool recover`"
+                    + "since; in that case use `\(ToolCommand.recover)`"
             }
         var output = Output()
         try output.line(
@@ -212,36 +202,6 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
         try output.finish()
     }
 
-    private func write(
-        _ new: MonMap, over stored: StoredMonMap, _ directory: MonitorDirectory
-    ) throws -> String {
-        let exchange = try StoreExchange(directory, by: directory.engine, reason: "monmap")
-        // The rewrite will run on the new database, but its advice must name the store.
-        try RocksDBRewrite(of: SnapshotStore(path: directory.database), at: directory.database)?
-            .requireSpace()
-        guard try StoredMonMap(in: SnapshotStore(path: directory.database)).map == stored.map else {
-            throw ToolError(
-                status: 75,
-                description:
-                    "cannot edit the monmap of \(store.path): another process changed it; run the command again"
-            )
-        }
-        try exchange.linkTables()
-        do {
-            let database = try directory.engine.open(
-                exchange.newDatabase, options: StoreSettings.shared.options)
-            try RepairDoubts.record([], of: directory, in: database)
-            var edit = stored.replacement(by: new)
-            try edit.preventReplay(of: database)
-            try database.apply(edit)
-        } catch {
-            StoreExchange.discard(exchange.newDatabase)
-            throw error
-        }
-        try DeferredStop.during(exchange.run)
-        return exchange.oldDatabase
-    }
-
     private func printSteps(_ old: MonMap, _ new: MonMap, _ directory: MonitorDirectory) throws {
         let dataDirectory = directory.path ?? store.path
         let member =
@@ -306,37 +266,19 @@ struct Monmap: ParsableCommand, StoreWritingCommand {
         try StoreAge.old(evidence).requireConfirmation(unless: yes, asksIfUnknown: false)
     }
 
-    /// Each edit raises the epoch. That also exposes the edits that were killed in earlier versions, which left no mark.
-    private func databasesBeforeEdits(_ directory: MonitorDirectory) -> [String] {
-        func epoch(_ path: String) -> UInt32? { try? StoredMonMap(in: SnapshotStore(path: path)).map.epoch }
-        let present = epoch(directory.database) ?? .max
-        return StoreExchange.kept(of: directory, reason: "monmap").filter { epoch($0) ?? 0 < present }
-    }
-
     private func restore(_ directory: MonitorDirectory) throws {
-        guard let kept = databasesBeforeEdits(directory).last else {
-            throw ToolError.notFound(
+        let editor = MonMapEditor(directory)
+        guard let kept = editor.databasesBeforeEdits.last else {
+            throw ToolError(
+                .refused,
                 "nothing to undo: no database from before a monmap change exists next to "
                     + "\(directory.database)")
         }
         try refuseOlderMaps(kept, directory)
-        let isOnlyTheChange =
-            (try? SnapshotStore(path: directory.database).differsOnlyInMonMaps(
-                from: SnapshotStore(path: kept))) ?? false
-        let replaced = try StoreExchange.putBack(kept, in: directory)
+        let replaced = try editor.restore(kept)
         Terminal.print("restored \(directory.database) to its state before the last monmap change")
-        if isOnlyTheChange {
-            StoreExchange.discard(replaced)
-        } else {
+        if let replaced {
             Terminal.print("the replaced database has later writes, so it is kept at \(replaced)")
         }
-    }
-}
-
-extension SnapshotStore {
-    fileprivate func differsOnlyInMonMaps(from other: SnapshotStore) throws -> Bool {
-        // The edit may have trimmed the Paxos log. A monitor that has run since has also written its election epoch.
-        let edited: Set = [StorePrefix.monMap, StorePrefix.mkfs, StorePrefix.paxos]
-        return try firstDifference(from: other, outside: edited) == nil
     }
 }

@@ -3,9 +3,10 @@ import CephEncoding
 import ClusterPlan
 import NIOCore
 import SystemSupport
+import ToolAdvice
 
 /// `plan`
-struct Plan: ParsableCommand {
+struct Plan: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "plan",
         abstract: "Shows what 'ceph' commands would do to the cluster, without running them.",
@@ -36,18 +37,18 @@ struct Plan: ParsableCommand {
     }
 
     private func source() throws -> PlanSource {
-        let options = StoreSettings.shared.general
+        let options = settings.general
         guard FileSystem.isRegularFile(store.path), !store.isBackup else {
             return .offline(
-                try store.openForReading(), options: options, now: try ArchiveOptions.time(in: store.path))
+                try store.openForReading(), options: options, now: try settings.archives.time(in: store.path))
         }
-        try ArchiveOptions.refuse(for: store.path)
+        try settings.archives.refuse(for: store.path)
         do {
             return try .offline(
                 osdMap: ByteBuffer(bytes: FileSystem.contents(of: store.path)), options: options)
         } catch let error as CephDecodingError {
-            throw ToolError.corrupt(
-                "\(store.path) is neither a backup nor the output of 'ceph osd getmap': \(error)")
+            throw ToolError(
+                .corrupt, "\(store.path) is neither a backup nor the output of 'ceph osd getmap': \(error)")
         }
     }
 }

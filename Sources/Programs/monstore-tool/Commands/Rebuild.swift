@@ -9,9 +9,10 @@ import MonitorStore
 import NIOCore
 import StoreEditing
 import SystemSupport
+import ToolAdvice
 
 /// `rebuild`
-struct Rebuild: ParsableCommand, StoreWritingCommand {
+struct Rebuild: StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "rebuild",
         abstract: "Rebuilds a store from OSD maps, like ceph-monstore-tool. Prefer 'rescue'.",
@@ -37,7 +38,7 @@ struct Rebuild: ParsableCommand, StoreWritingCommand {
 
     func run() throws {
         let keyring = try readKeyring()
-        let configuration = try ClusterConfiguration(path: conf, hosts: monHost)
+        let configuration = try ClusterConfiguration(path: conf, hosts: monHost, general: settings.general)
         let members = try readMonMap(configuration) ?? configuration.monitors(named: monIds + positionalIds)
         try StoreAge.refuseOld(store.directory.database, unless: yes, isAlone: true)
         try store.openForReading().requireKnownRelease(named: store.path)
@@ -62,9 +63,9 @@ struct Rebuild: ParsableCommand, StoreWritingCommand {
         do {
             ring = try KeyRing(bytes: ByteBuffer(bytes: bytes))
         } catch {
-            throw ToolError.corrupt("\(keyring) is not a valid keyring: \(error)")
+            throw ToolError(.corrupt, "\(keyring) is not a valid keyring: \(error)")
         }
-        guard !ring.keys.isEmpty else { throw ToolError.corrupt("\(keyring) has no keys") }
+        guard !ring.keys.isEmpty else { throw ToolError(.corrupt, "\(keyring) has no keys") }
         if let warning = ring.exposureWarning(forFile: keyring) { Terminal.note(warning) }
         return ring
     }
@@ -77,7 +78,8 @@ struct Rebuild: ParsableCommand, StoreWritingCommand {
         do {
             return try MonMap.decode(from: ByteBuffer(bytes: bytes))
         } catch {
-            throw ToolError.corrupt(
+            throw ToolError(
+                .corrupt,
                 "\(path) is not a valid monmap: \(error); create one with `monmaptool "
                     + "--create` or `ceph mon getmap -o FILE`"
             )
@@ -86,7 +88,7 @@ struct Rebuild: ParsableCommand, StoreWritingCommand {
 }
 
 /// `rewrite-crush`
-struct RewriteCrush: ParsableCommand, StoreWritingCommand {
+struct RewriteCrush: StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "rewrite-crush",
         abstract: "Replaces a bad CRUSH map in all OSD maps after a good epoch.",
@@ -125,13 +127,13 @@ struct RewriteCrush: ParsableCommand, StoreWritingCommand {
         if bytes.starts(with: "#".utf8) || bytes.starts(with: "tunable".utf8) {
             let text = String(cephBytes: bytes).replacing("\r\n", with: "\n")
             let map = try CrushMap(text: text.replacing("\r", with: "\n"))
-            guard !map.buckets.isEmpty else { throw ToolError.corrupt("\(crush) has no buckets") }
+            guard !map.buckets.isEmpty else { throw ToolError(.corrupt, "\(crush) has no buckets") }
             return map
         }
         do {
             return try CrushMap.decode(from: ByteBuffer(bytes: bytes))
         } catch {
-            throw ToolError.corrupt("\(crush) is not a compiled or decompiled CRUSH map: \(error)")
+            throw ToolError(.corrupt, "\(crush) is not a compiled or decompiled CRUSH map: \(error)")
         }
     }
 }

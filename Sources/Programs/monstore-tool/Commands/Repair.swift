@@ -7,10 +7,12 @@ import Consensus
 import Monitor
 import MonitorStore
 import StoreCheck
+import StoreCompaction
 import SystemSupport
+import ToolAdvice
 
 /// `repair`
-struct Repair: ParsableCommand, StoreWritingCommand {
+struct Repair: StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "repair",
         abstract: "Writes a repaired copy of a store. Only --use changes the original.",
@@ -58,13 +60,13 @@ struct Repair: ParsableCommand, StoreWritingCommand {
         let report = try CheckReport(of: copy)
         let kept = try RepairedCopy(
             copy: copy, report: report, original: store.directory, acceptsLoss: yes,
-            dropsUnreadable: dropUnreadable
+            dropsUnreadable: dropUnreadable, note: { Terminal.note($0) }
         ).install()
         Terminal.print("\(store.path) now has the repaired store, and the old one is kept at \(kept)")
         guard report.count(.error) == 0 else {
             return Terminal.print(
                 "warning: 'check' still finds errors in this store. Keep the old one, and prefer to redeploy this monitor, "
-                    + "or to run 'monstore-tool recover' if there is no quorum")
+                    + "or to run '\(ToolCommand.recover)' if there is no quorum")
         }
         Terminal.print("next: start the monitor. Remove \(use) and the old store once it runs")
     }
@@ -128,7 +130,7 @@ struct Repair: ParsableCommand, StoreWritingCommand {
                 FileSystem.exists("\(target)/store.db") ? "Remove the unfinished \(target), and run" : "Run"
             throw StoreError(
                 error.kind,
-                "cannot write the copy: \(error). \(cleanup) \(RepairAdvice.newDirectory()) "
+                "cannot write the copy: \(error). \(cleanup) \(RepairAdvice.newDirectory(for: store.path)) "
                     + "on another disk that this user may write to")
         }
     }
@@ -139,9 +141,9 @@ struct Repair: ParsableCommand, StoreWritingCommand {
         guard let path = directory.path, !store.isDataDirectory(directory), !names.isEmpty else { return }
         let message =
             "cannot repair \(names.joined(separator: ", ")): not part of store.db; "
-            + "run `monstore-tool \(Escape.shellWord(path)) repair`"
+            + "run `\(ToolCommand.repair.on(path))`"
         guard report.findings.count(where: \.isRepairable) > names.count else {
-            throw ToolError(status: 64, description: message)
+            throw ToolError(.usage, message)
         }
         Terminal.note(message)
     }
@@ -153,9 +155,10 @@ struct Repair: ParsableCommand, StoreWritingCommand {
         let salvaged = try report.needsSalvage ? SalvagedStore.whileClosed(directory.database) : nil
         let cursor = try salvaged?.makeCursor() ?? SnapshotStore(path: directory.database).makeCursor()
         let engine = StoreChecker.SmallFiles(directory).detectedEngine ?? directory.engine
-        try StoreCopy.copy(
-            directory, cursor, isDataDirectory: store.isDataDirectory(directory), to: target, engine,
-            reportsProgress: false, output: &output)
+        let isDataDirectory = store.isDataDirectory(directory)
+        var copier = StoreCopier(engine: engine, options: settings.options)
+        try copier.copy(directory, cursor, isDataDirectory: isDataDirectory, to: target)
+        copier.noteExpansion(of: isDataDirectory ? "\(target)/store.db" : target)
         for part in salvaged?.lostParts ?? [] { try output.line("corrupt: \(part)") }
         return salvaged
     }
@@ -164,7 +167,7 @@ struct Repair: ParsableCommand, StoreWritingCommand {
         _ target: String, of original: MonitorDirectory, _ salvaged: SalvagedStore?, _ output: inout Output
     ) throws -> (CheckReport, lost: [String]) {
         let copy = try MonitorDirectory(path: target)
-        let database = try copy.open(options: StoreSettings.shared.options)
+        let database = try copy.open(options: settings.options)
         if store.isDataDirectory(original) {
             for repair in try StoreChecker.SmallFiles(original).repairs(for: database) {
                 try output.line(repair.description)
@@ -203,15 +206,15 @@ struct Repair: ParsableCommand, StoreWritingCommand {
         if !isIntact {
             try output.line(
                 "warning: if this copy runs as the only monitor, OSDs with newer osdmaps will "
-                    + "DELETE the pools that it lacks. `monstore-tool recover` imports the OSDs' newer "
+                    + "DELETE the pools that it lacks. `\(ToolCommand.recover)` imports the OSDs' newer "
                     + "maps")
         }
         if !report.isClean {
             try output.line(
-                "next: the copy is not clean. Prefer `monstore-tool recover`, which adds what other stores, "
+                "next: the copy is not clean. Prefer `\(ToolCommand.recover)`, which adds what other stores, "
                     + "backups and keyrings have")
         }
-        let command = "monstore-tool \(Escape.shellWord(path)) repair --use \(Escape.shellWord(target))"
+        let command = ToolCommand.useRepairedCopy.on(path, with: target)
         let purpose = report.isClean ? "to use the copy" : "to use the copy in spite of its errors"
         try output.line("\(purpose), keep the monitor stopped and run: \(command)")
     }

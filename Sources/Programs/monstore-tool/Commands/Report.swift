@@ -9,10 +9,11 @@ import MonitorStore
 import StatusPage
 import StoreCheck
 import SystemSupport
+import ToolAdvice
 import WebPort
 
 /// `report`
-struct Report: ParsableCommand {
+struct Report: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "report",
         abstract: "Writes an HTML page about the cluster: monitors, elections, OSDs and corruption.",
@@ -48,7 +49,7 @@ struct Report: ParsableCommand {
         let scratch = ScratchDirectory.temporary()
         defer { withExtendedLifetime(scratch) {} }
         let (reader, warning) = try store.openSalvaging(scratch)
-        let unobserved = try ArchiveOptions.time(in: store.path).flatMap { _ in
+        let unobserved = try settings.archives.time(in: store.path).flatMap { _ in
             try store.openWithUnobservedTime().unobserved
         }
         let files = try StoreFiles(store, reader)
@@ -78,16 +79,16 @@ struct Report: ParsableCommand {
     }
 
     private func serve(at text: String) throws {
-        try ArchiveOptions.refuse(with: "--listen, whose page selects the time")
+        try settings.archives.refuse(with: "--listen, whose page selects the time")
         guard let address = WebAddress(text) else {
             throw ValidationError("invalid --listen '\(text)': expected HOST:PORT, such as 127.0.0.1:9289")
         }
         guard store.isArchive else {
             throw ValidationError(
-                "--listen requires an archive of 'monctl follow', and \(store.path) is not one; use --html"
+                "--listen requires an archive of '\(ToolCommand.follow)', and \(store.path) is not one; use --html"
             )
         }
-        let site = try ArchiveSite(ArchiveOptions.location(store.path), log: { Terminal.note($0) })
+        let site = try ArchiveSite(settings.archives.location(store.path), log: { Terminal.note($0) })
         let server: WebServer
         do {
             server = try site.open(address, isPublic: statusPage).wait()
@@ -107,7 +108,7 @@ struct Report: ParsableCommand {
     {
         let path = try scratch.newPath(forCopyOf: directory.database)
         _ = try SalvagedCopy(of: directory.database, at: path)
-        let database = try StoreEngine.leveldb.open(path, options: StoreSettings.shared.options)
+        let database = try StoreEngine.leveldb.open(path, options: settings.options)
         var repairer = StoreRepairer(
             database, files: StoreChecker.SmallFiles(directory), start: { try Monitor.tryStart(on: $0) },
             mayBeOld: { _ in false })

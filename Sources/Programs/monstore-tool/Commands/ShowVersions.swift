@@ -2,7 +2,7 @@ import ArgumentParser
 import MonitorStore
 
 /// `show-versions`
-struct ShowVersions: ParsableCommand {
+struct ShowVersions: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "show-versions", abstract: "Prints the first and last committed version of a service.")
 

@@ -4,9 +4,10 @@ import CephEncoding
 import FoundationEssentials
 import MonitorStore
 import NIOCore
+import ToolAdvice
 
 /// `exists`
-struct Exists: ParsableCommand {
+struct Exists: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "exists", abstract: "Tests whether a key, or any key with a prefix, exists.")
 
@@ -16,8 +17,8 @@ struct Exists: ParsableCommand {
     @OptionGroup var format: FormatOption
 
     func run() throws {
-        let prefix = try URLEscape.unescape(prefix)
-        let key = try URLEscape.unescape(key)
+        let prefix = try settings.unescaped(prefix)
+        let key = try settings.unescaped(key)
         let reader = try store.openForReading()
         let exists =
             key.isEmpty
@@ -48,7 +49,7 @@ struct KeyName: CustomStringConvertible {
 }
 
 /// `crc`: a value's checksum.
-struct CRC: ParsableCommand {
+struct CRC: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "crc", abstract: "Prints the checksum of a value.")
 
@@ -58,8 +59,8 @@ struct CRC: ParsableCommand {
     @OptionGroup var format: FormatOption
 
     func run() throws {
-        let prefix = try URLEscape.unescape(prefix)
-        let key = try URLEscape.unescape(key)
+        let prefix = try settings.unescaped(prefix)
+        let key = try settings.unescaped(key)
         let value = try store.openForReading().value(of: StoreKey(prefix, key))
         var output = Output()
         if let style = format.style, let value {
@@ -81,7 +82,7 @@ struct CRC: ParsableCommand {
 }
 
 /// `get-size`: the size of the database, and of a value.
-struct GetSize: ParsableCommand {
+struct GetSize: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "get-size",
         abstract: "Prints the size of the database files, and optionally of one value.")
@@ -103,8 +104,8 @@ struct GetSize: ParsableCommand {
             sizes[ending == "log" || ending == "sst" ? ending : "misc", default: 0] += file.size
         }
         let total = sizes.values.reduce(0, +)
-        let prefix = try prefix.map(URLEscape.unescape)
-        let key = try key.map(URLEscape.unescape)
+        let prefix = try prefix.map(settings.unescaped)
+        let key = try key.map(settings.unescaped)
         var value: ByteBuffer?
         if let prefix, let key { value = try store.openForReading().value(of: StoreKey(prefix, key)) }
         var output = Output()
@@ -127,7 +128,7 @@ struct GetSize: ParsableCommand {
         }
         try output.finish()
         if let prefix, let key, value == nil {
-            throw ToolError.notFound("(\(URLEscape.escape(prefix)),\(URLEscape.escape(key))) does not exist")
+            throw ToolError(.refused, "(\(URLEscape.escape(prefix)),\(URLEscape.escape(key))) does not exist")
         }
     }
 }

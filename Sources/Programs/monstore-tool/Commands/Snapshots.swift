@@ -3,6 +3,7 @@ import ByteText
 import CephCommon
 import ClusterArchive
 import SystemSupport
+import ToolAdvice
 
 /// `snapshots`
 struct Snapshots: ParsableCommand {
@@ -29,8 +30,7 @@ struct Snapshots: ParsableCommand {
         let series = try SnapshotSeries(reading: path)
         guard !series.snapshots.isEmpty else {
             throw ToolError(
-                status: 66,
-                description: "\(path) is not a backup; pass the file that 'monctl backup --to' writes")
+                .noInput, "\(path) is not a backup; pass the file that '\(ToolCommand.backup) --to' writes")
         }
         let rows = series.snapshots.map { Row(snapshot: $0, isIntact: $0.isIntact) }
         var output = Output()
@@ -47,7 +47,7 @@ struct Snapshots: ParsableCommand {
         }
         try output.finish()
         guard series.current != nil else {
-            throw ToolError.corrupt("\(path) itself is missing, or is no backup any more")
+            throw ToolError(.corrupt, "\(path) itself is missing, or is no backup any more")
         }
         if !rows.allSatisfy(\.isIntact) { throw ExitCode(65) }
     }

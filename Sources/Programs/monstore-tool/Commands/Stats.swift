@@ -1,7 +1,7 @@
 import ArgumentParser
 
 /// `stats`
-struct Stats: ParsableCommand {
+struct Stats: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "stats", abstract: "Prints database statistics.",
         discussion: """

@@ -4,7 +4,7 @@ import ClusterRecovery
 import SystemSupport
 
 /// `summary`: the contents of a store, a row for each prefix.
-struct Summary: ParsableCommand {
+struct Summary: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "summary", abstract: "Shows a store's cluster, last write and space usage.",
         discussion: """

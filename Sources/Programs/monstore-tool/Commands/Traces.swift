@@ -3,10 +3,11 @@ import CephCommon
 import CephEncoding
 import FoundationEssentials
 import MonitorStore
+import StoreEditing
 import SystemSupport
 
 /// `dump-trace`
-struct DumpTrace: ParsableCommand {
+struct DumpTrace: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "dump-trace", abstract: "Prints the transactions in a trace file.")
 
@@ -52,7 +53,7 @@ struct DumpTrace: ParsableCommand {
 }
 
 /// `replay-trace`
-struct ReplayTrace: ParsableCommand, StoreWritingCommand {
+struct ReplayTrace: StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "replay-trace", abstract: "Applies the transactions of a trace file.",
         discussion: "To undo a command that was killed, replay the file undo-N.trace.part that it left.")
@@ -67,7 +68,7 @@ struct ReplayTrace: ParsableCommand, StoreWritingCommand {
         try undo.record(in: store.directory) { log in
             var total = 0
             for _ in 0..<max(0, numReplays) {
-                var trace = try TraceReader.replaying(file)
+                var trace = try TraceReader.replaying(file) { Terminal.note($0) }
                 var number = 0
                 while let transaction = try trace.next() {
                     Terminal.note("Replaying trans num \(total)")

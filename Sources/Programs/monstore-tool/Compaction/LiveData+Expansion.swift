@@ -1,4 +1,5 @@
 import MonitorStore
+import StoreCompaction
 import SystemSupport
 
 extension LiveData {
@@ -7,4 +8,9 @@ extension LiveData {
         guard let warning = expansionWarning(for: database, engine: engine) else { return }
         Terminal.note(warning)
     }
+}
+
+extension StoreCopier {
+    /// Prints that warning for the data that was copied to a database.
+    func noteExpansion(of database: String) { liveData.noteExpansion(of: database, engine: engine) }
 }

@@ -1,9 +1,10 @@
 import ArgumentParser
 import ClusterRecovery
 import SystemSupport
+import ToolAdvice
 
 /// `gather`
-struct Gather: ParsableCommand {
+struct Gather: ConfiguredCommand {
     static let configuration = CommandConfiguration(
         commandName: "gather",
         abstract: "Packs this host's recovery data into one file, for 'recover' on another host.",
@@ -13,6 +14,7 @@ struct Gather: ParsableCommand {
             cluster's keys. Monitors and OSDs must be stopped.
             """)
 
+    @OptionGroup var settings: StoreSettings
     @Argument(help: "the new file; - for standard output") var file: String
     @Option(
         help: ArgumentHelp(
@@ -20,17 +22,16 @@ struct Gather: ParsableCommand {
     var root = "/"
 
     func run() throws {
-        let bundle = try HostBundle(root: root, context: .standard)
+        let bundle = try HostBundle(root: root, context: .standard(settings))
         guard file == "-" else {
             try bundle.write(toFile: file)
             return Terminal.print(
-                "wrote \(file). Copy it to the new monitor's host, and run there: monstore-tool recover \(file)"
+                "wrote \(file). Copy it to the new monitor's host, and run there: \(ToolCommand.recoverFrom.on(nil, with: file))"
             )
         }
         guard !StandardStream.output.isTerminal else {
             throw ToolError(
-                status: 64,
-                description: "will not write a tar file to a terminal; redirect stdout, or pass a file name")
+                .usage, "will not write a tar file to a terminal; redirect stdout, or pass a file name")
         }
         try bundle.write(toDescriptor: 1)
     }

@@ -3,9 +3,10 @@ import ByteText
 import CephEncoding
 import ClusterRecovery
 import SystemSupport
+import ToolAdvice
 
 /// `recover`
-struct Recover: ParsableCommand {
+struct Recover: ConfiguredCommand {
     static let configuration = CommandConfiguration(
         commandName: "recover",
         abstract:
@@ -25,6 +26,7 @@ struct Recover: ParsableCommand {
             For an encrypted archive, pass --archive-key FILE.
             """)
 
+    @OptionGroup var settings: StoreSettings
     @Argument(help: "files of 'gather', backups, archives, keyrings or directories", completion: .directory)
     var material: [String] = []
     @Option(
@@ -66,7 +68,7 @@ struct Recover: ParsableCommand {
             "the deployment (default: detected from the data directory)", valueName: "deployment"))
     var deployment: Deployment?
 
-    private var settings: Recovery.Settings {
+    private var recoverySettings: Recovery.Settings {
         var settings = Recovery.Settings()
         settings.root = root
         settings.dataDirectory = into
@@ -123,16 +125,15 @@ struct Recover: ParsableCommand {
 
     private func makeRecovery() throws -> Recovery {
         do {
-            return try Recovery(settings, context: .standard)
+            return try Recovery(recoverySettings, context: .standard(settings))
         } catch let unchosen as UnchosenCluster {
             for path in unchosen.dataDirectories {
                 Terminal.print(
                     "to recover the cluster of \(path): \(SideChoice.command(adding: ["--into", path]))")
             }
             throw ToolError(
-                status: 1,
-                description:
-                    "nothing written: this host has monitors of several clusters; run the command of one")
+                .refused,
+                "nothing written: this host has monitors of several clusters; run the command of one")
         }
     }
 
@@ -154,9 +155,8 @@ struct Recover: ParsableCommand {
         for source in unread where source.mayBeNewer && !dryRun {
             guard !yes else {
                 throw ToolError(
-                    status: 1,
-                    description:
-                        "nothing written: \(source.name) may have newer keys and options; run the command that includes it"
+                    .refused,
+                    "nothing written: \(source.name) may have newer keys and options; run the command that includes it"
                 )
             }
             if Confirmation.ask("Include \(Escape.line(source.name))?") == .given { recovery.include(source) }
@@ -208,7 +208,7 @@ struct Recover: ParsableCommand {
 
     private func confirm(_ plan: RescuePlan) throws {
         func cancelled(_ cause: String) -> ToolError {
-            ToolError(status: 1, description: "nothing written: \(cause)")
+            ToolError(.refused, "nothing written: \(cause)")
         }
         if yes {
             guard plan.mayLosePools, !withoutNewerMaps else { return }

@@ -4,9 +4,10 @@ import CephEncoding
 import ClusterRecovery
 import MonitorStore
 import SystemSupport
+import ToolAdvice
 
 /// `rescue`
-struct RescueStore: ParsableCommand {
+struct RescueStore: ConfiguredCommand {
     static let configuration = CommandConfiguration(
         commandName: "rescue",
         abstract:
@@ -22,6 +23,7 @@ struct RescueStore: ParsableCommand {
             can join it with empty data directories.
             """)
 
+    @OptionGroup var settings: StoreSettings
     @Argument(help: "the new data directory, such as /var/lib/ceph/mon/ceph-a", completion: .directory)
     var path: String
     @Option(
@@ -65,7 +67,7 @@ struct RescueStore: ParsableCommand {
     func run() throws {
         let target = RecoveryTarget(path: path).path
         try Self.requireEmpty(target)
-        let context = RecoveryContext.standard
+        let context = RecoveryContext.standard(settings)
         let sources = try openSources(for: target, context)
         let plan = try RescuePlan(sources, members: members, dataDirectory: target)
         defer { withExtendedLifetime(plan) {} }
@@ -81,7 +83,7 @@ struct RescueStore: ParsableCommand {
             switch Confirmation.ask("Continue without the missing OSDs' maps?") {
             // A script continues: the store goes into an empty directory, and no monitor is started on it.
             case .given, .notAsked: break
-            case .declined: throw ToolError.notFound("nothing written: not confirmed")
+            case .declined: throw ToolError(.refused, "nothing written: not confirmed")
             }
         }
         try output.line("\nwriting \(target)")
@@ -114,10 +116,9 @@ struct RescueStore: ParsableCommand {
                 }) == true
         else {
             throw ToolError(
-                status: 64,
-                description:
-                    "cannot create a store in \(target): the directory is not empty; move its contents to another directory "
-                    + "and pass that with --old, or use `monstore-tool recover`")
+                .usage,
+                "cannot create a store in \(target): the directory is not empty; move its contents to another directory "
+                    + "and pass that with --old, or use `\(ToolCommand.recover)`")
         }
     }
 

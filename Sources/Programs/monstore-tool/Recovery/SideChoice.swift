@@ -2,6 +2,7 @@ import ArgumentParser
 import ByteText
 import ClusterRecovery
 import SystemSupport
+import ToolAdvice
 
 /// The operator's choice among several clusters or histories.
 struct SideChoice: ParsableArguments {
@@ -51,8 +52,7 @@ struct SideChoice: ParsableArguments {
             side.isEmpty
             ? "the sources belong to \(Set(sides.compactMap(\.cluster)).count > 1 ? "several clusters" : "several histories")"
             : "--side \(side.joined(separator: ", ")) does not select exactly one side"
-        return ToolError(
-            status: 1, description: "nothing written: \(cause); run the command of the side that you want")
+        return ToolError(.refused, "nothing written: \(cause); run the command of the side that you want")
     }
 
     private static func sources(of side: RecoverySide) -> [String] {

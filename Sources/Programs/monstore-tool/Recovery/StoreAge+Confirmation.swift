@@ -2,6 +2,7 @@ import ClusterRecovery
 import MonitorStore
 import StoreContents
 import SystemSupport
+import ToolAdvice
 
 extension StoreAge {
     /// Fails if the store is outdated, unless the operator confirms on a terminal or has passed `--yes`.
@@ -22,8 +23,9 @@ extension StoreAge {
         case (.given, _), (.notAsked, .unknown): return
         case (.declined, _), (.notAsked, _): break
         }
-        throw ToolError.notFound(
-            "stopped: the store may be outdated; use `monstore-tool recover`, which imports the OSDs' newer maps, or pass "
+        throw ToolError(
+            .refused,
+            "stopped: the store may be outdated; use `\(ToolCommand.recover)`, which imports the OSDs' newer maps, or pass "
                 + "--yes to continue without them")
     }
 

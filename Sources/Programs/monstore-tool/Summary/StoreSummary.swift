@@ -7,6 +7,7 @@ import DatabaseReader
 import MonitorStore
 import StoreContents
 import StoreGrowth
+import ToolAdvice
 
 /// The output of `summary`.
 struct StoreSummary {
@@ -40,7 +41,7 @@ struct StoreSummary {
             for reason in growth.reasons {
                 list.object("reason") {
                     $0.string("sentence", reason.sentence)
-                    $0.string("advice", reason.advice)
+                    $0.string("advice", reason.advice.description)
                     if let bytes = reason.freedOnDisk { $0.int("freed_bytes", bytes) }
                 }
             }
@@ -94,13 +95,13 @@ struct StoreSummary {
         if let directory = files.directory, let holder = try StoreHolder.find(of: directory.database) {
             try output.line("in use by  \(holder)")
         }
-        try output.line("next       monstore-tool \(Escape.shellWord(files.path)) check")
+        try output.line("next       \(ToolCommand.check.on(files.path))")
     }
 
     private func writeReasons(to output: inout Output) throws {
         for reason in growth.reasons {
             try output.line(reason.sentence)
-            try output.line("  → \(reason.advice.replacing("PATH", with: Escape.shellWord(files.path)))")
+            try output.line("  → \(reason.advice.text(for: files.path))")
             if let effect = reason.effect { try output.line("    \(effect)") }
         }
         if !growth.reasons.isEmpty { try output.line("") }

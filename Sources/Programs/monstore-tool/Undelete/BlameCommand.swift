@@ -3,9 +3,10 @@ import CephCommon
 import ClusterRecovery
 import StoreBlame
 import SystemSupport
+import ToolAdvice
 
 /// `blame`
-struct BlameCommand: ParsableCommand {
+struct BlameCommand: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "blame",
         abstract: "Shows who changed an object: the commands, their entities and addresses.",
@@ -40,7 +41,7 @@ struct BlameCommand: ParsableCommand {
     private func blame(_ subject: BlameSubject, _ scratch: ScratchDirectory) throws -> Blame {
         if store.isArchive {
             // The Paxos log repeats the other prefixes, and no command causes statistics.
-            let (archive, state) = try ArchiveOptions.state(of: store.path)
+            let (archive, state) = try settings.archives.state(of: store.path)
             let (reader, order) = try archive.ancestry(
                 of: state, without: [StorePrefix.paxos, StorePrefix.mgrStat]
             ) {
@@ -58,7 +59,7 @@ struct BlameCommand: ParsableCommand {
         do {
             subject = try BlameSubject(what)
         } catch {
-            throw ToolError(status: 64, description: error.description)
+            throw ToolError(.usage, error.description)
         }
         let scratch = ScratchDirectory.temporary()
         defer { withExtendedLifetime(scratch) {} }
@@ -66,7 +67,7 @@ struct BlameCommand: ParsableCommand {
         guard !changes.isEmpty else {
             let part = subject.part.map { " \($0)" } ?? ""
             let limit = subject.kind == .configKey ? "; config-keys have versions only since Ceph 16.2" : ""
-            throw ToolError.notFound("no version in the store has \(subject.title)\(part)\(limit)")
+            throw ToolError(.refused, "no version in the store has \(subject.title)\(part)\(limit)")
         }
         var output = Output()
         if let style = format.style {

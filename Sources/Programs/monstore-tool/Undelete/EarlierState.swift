@@ -6,6 +6,7 @@ import MonitorStore
 import StoreHistory
 import StoreUndelete
 import SystemSupport
+import ToolAdvice
 
 /// The earlier states in which `undelete` looks for what the present one lacks.
 struct EarlierState {
@@ -41,7 +42,7 @@ struct EarlierState {
             throw ValidationError("--from is required, unless PATH is a backup with earlier snapshots")
         }
         let series = try SnapshotSeries(reading: store.path)
-        let present = try SnapshotOptions.choose(from: store.path)?.snapshot.path ?? series.path
+        let present = try store.settings.snapshots.choose(from: store.path)?.snapshot.path ?? series.path
         let earlier = series.snapshots.drop { $0.path != present }.dropFirst()
         guard !earlier.isEmpty else {
             throw ValidationError(
@@ -73,7 +74,7 @@ struct EarlierState {
             Terminal.note("using \(snapshot.path), the snapshot of \(snapshot.time.toTheSecond) UTC")
             break
         }
-        guard let found else { throw ToolError.corrupt("none of the earlier snapshots can be read") }
+        guard let found else { throw ToolError(.corrupt, "none of the earlier snapshots can be read") }
         return found
     }
 
@@ -81,7 +82,7 @@ struct EarlierState {
     private func compare(_ snapshot: SnapshotSeries.Snapshot, _ now: any KeyValueReader) -> RestorableItems? {
         Terminal.hint("comparing with the snapshot of \(snapshot.time.toTheSecond) UTC")
         do {
-            return try compare(SnapshotOptions.open(file: snapshot.path, salvaging: true), now)
+            return try compare(store.settings.snapshots.open(file: snapshot.path, salvaging: true), now)
         } catch {
             Terminal.note("skipping \(snapshot.path): \(error)")
             return nil
@@ -98,9 +99,10 @@ struct EarlierState {
         if store.isBackup, !FileSystem.exists(text), HistoryTime(text) != nil {
             return try store.state(at: text)
         }
-        if BackupStore.canOpen(text) { return try SnapshotOptions.open(file: text, salvaging: true) }
+        if BackupStore.canOpen(text) { return try store.settings.snapshots.open(file: text, salvaging: true) }
         var old = StoreArgument()
         old.path = text
+        old.settings = store.settings
         let (reader, warning) = try old.openSalvaging(scratch)
         if let warning { Terminal.note(warning) }
         return reader

@@ -4,6 +4,7 @@ import ClusterRecovery
 import MonitorStore
 import StoreUndelete
 import SystemSupport
+import ToolAdvice
 
 /// Formats restore commands, and writes the input files that they refer to.
 struct RestoreFiles {
@@ -43,7 +44,10 @@ struct RestoreRun {
     /// - Parameters:
     ///   - fsid: the cluster that the commands were made for.
     ///   - state: that cluster's current state, on which the commands are planned first.
-    func run(on fsid: CephUUID?, state: any KeyValueReader, asking: Bool) throws {
+    ///   - options: the options of the monitor that plans them.
+    func run(
+        on fsid: CephUUID?, state: any KeyValueReader, options: [(name: String, value: String)], asking: Bool
+    ) throws {
         let directory = try scratch.newPath()
         try FileSystem.makeDirectory(directory, mode: 0o700)
         let text = try RestoreFiles(directory: directory).text(of: restorables)
@@ -51,17 +55,16 @@ struct RestoreRun {
         try output.write(text)
         try output.finish()
         guard restorables.contains(where: \.script.hasCommands) else {
-            throw ToolError(status: 1, description: "nothing done: no command can restore this object")
+            throw ToolError(.refused, "nothing done: no command can restore this object")
         }
-        printPlan(on: state)
+        printPlan(on: state, options: options)
         guard !asking || StandardStream.input.isTerminal else {
-            throw ToolError(
-                status: 1, description: "nothing done: stdin is not a terminal; pass --yes to continue")
+            throw ToolError(.refused, "nothing done: stdin is not a terminal; pass --yes to continue")
         }
         try Self.verifyCluster(is: fsid, in: directory)
         if asking {
             guard Confirmation.ask("Run these commands?") == .given else {
-                throw ToolError(status: 1, description: "nothing done: not confirmed")
+                throw ToolError(.refused, "nothing done: not confirmed")
             }
         }
         let script = "\(directory)/commands"
@@ -71,19 +74,18 @@ struct RestoreRun {
         let status = try ChildProcess.run(["/bin/sh", "-e", script])
         guard status == 0 else {
             throw ToolError(
-                status: 1,
-                description: "a command failed with status \(status); the remaining commands were not run"
+                .refused, "a command failed with status \(status); the remaining commands were not run"
             )
         }
     }
 
     /// The report is only advice: a store that is too corrupt for a plan must not prevent a restore.
-    private func printPlan(on state: any KeyValueReader) {
+    private func printPlan(on state: any KeyValueReader, options: [(name: String, value: String)]) {
         let commands = restorables.flatMap(\.script.commands).map {
             PlannedCommand($0.words, input: $0.input)
         }
         do {
-            let source = PlanSource.offline(state, options: StoreSettings.shared.general)
+            let source = PlanSource.offline(state, options: options)
             let report = try Planner.plan(PlanRequest(commands: commands), on: source)
             Terminal.note("\nPredicted result:\n" + report.rendered(as: .text))
         } catch {
@@ -95,21 +97,19 @@ struct RestoreRun {
     private static func verifyCluster(is fsid: CephUUID?, in directory: String) throws {
         guard let fsid else {
             throw ToolError(
-                status: 1,
-                description: "nothing done: the store has no readable fsid to compare with the cluster's")
+                .refused, "nothing done: the store has no readable fsid to compare with the cluster's")
         }
         let path = "\(directory)/fsid"
         let status = try ChildProcess.run(["ceph", "fsid"], input: "/dev/null", outputFile: path)
         guard status == 0, let output = FileSystem.contents(ofRegularFile: path) else {
             let cause = status == 127 ? "'ceph' is not installed" : "'ceph fsid' failed with status \(status)"
-            throw ToolError(status: 1, description: "nothing done: cannot identify the cluster: \(cause)")
+            throw ToolError(.refused, "nothing done: cannot identify the cluster: \(cause)")
         }
         let found = String(cephBytes: output)
         guard found.contains("\(fsid)") else {
             throw ToolError(
-                status: 1,
-                description:
-                    "nothing done: 'ceph' connects to cluster \(found.filter { !$0.isWhitespace }), but the store "
+                .refused,
+                "nothing done: 'ceph' connects to cluster \(found.filter { !$0.isWhitespace }), but the store "
                     + "belongs to \(fsid); select that cluster with CEPH_CONF or CEPH_ARGS")
         }
     }

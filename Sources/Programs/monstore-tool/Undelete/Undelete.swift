@@ -6,9 +6,10 @@ import ClusterArchive
 import ClusterRecovery
 import StoreUndelete
 import SystemSupport
+import ToolAdvice
 
 /// `undelete`
-struct Undelete: ParsableCommand {
+struct Undelete: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "undelete",
         abstract: "Lists what was deleted or changed, and prints the 'ceph' commands that restore it.",
@@ -62,7 +63,8 @@ struct Undelete: ParsableCommand {
         let (now, warning) = try store.openSalvaging(scratch)
         if let warning { Terminal.note(warning) }
         guard (now as? BackupStore)?.gaps.isEmpty != false else {
-            throw ToolError.corrupt(
+            throw ToolError(
+                .corrupt,
                 "\(store.path) is corrupt, so the objects in its lost part would count as deleted; take a new snapshot, or choose another"
             )
         }
@@ -76,7 +78,8 @@ struct Undelete: ParsableCommand {
                 throw ValidationError(
                     "'\(what.joined(separator: " "))' matches several objects; name one from the list")
             }
-            return try RestoreRun(chosen, scratch).run(on: lost.fsid, state: now, asking: !yes)
+            return try RestoreRun(chosen, scratch).run(
+                on: lost.fsid, state: now, options: settings.general, asking: !yes)
         }
         var output = Output()
         if let style = format.style {
@@ -115,19 +118,20 @@ struct Undelete: ParsableCommand {
         let name = what.map(Escape.shellWord).joined(separator: " ")
         guard RestorableItem.Kind(rawValue: what[0]) != nil else {
             let kinds = RestorableItem.Kind.allCases.map(\.rawValue).joined(separator: ", ")
-            return ToolError(
-                status: 64, description: "invalid object type '\(what[0])': expected one of \(kinds)")
+            return ToolError(.usage, "invalid object type '\(what[0])': expected one of \(kinds)")
         }
         let near =
             lost.all.map(\.title).filter { $0 != name }.suggestion(for: name).map { "; \($0)" }
             ?? ""
         noteOtherChanges(lost.otherChanges.filter { what.count < 2 || $0.contains(what[1]) })
         guard let from else {
-            return .notFound(
+            return ToolError(
+                .refused,
                 "nothing to restore: \(name) is still in \(store.path), or is in no earlier snapshot. If it was deleted since, take a new "
                     + "snapshot first; to revert a change, name the earlier time with --from\(near)")
         }
-        return .notFound(
+        return ToolError(
+            .refused,
             "nothing to restore: \(name) has no change that undelete can revert, or did not exist in \(from)\(near)"
         )
     }

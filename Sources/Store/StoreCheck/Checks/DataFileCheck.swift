@@ -3,6 +3,7 @@ import CephEncoding
 import DatabaseReader
 import MonitorStore
 import NIOCore
+import ToolAdvice
 
 /// A change to one of the metadata files in a data directory.
 package struct FileRepair: Hashable, Sendable, CustomStringConvertible {
@@ -129,7 +130,7 @@ extension StoreChecker {
             // Other checks report a database that cannot be opened.
             guard let files = try? SnapshotStore(path: directory.database).snapshot else { return nil }
             if !files.hasLostLog, let loss = synced?.loss(in: files) {
-                let advice =
+                let advice: Advice =
                     "start the monitor while the others have a quorum, and it copies their store; "
                     + "to accept the loss instead, remove \(SyncedWrites.fileName)"
                 // The records after a hole can still be read.
@@ -142,7 +143,7 @@ extension StoreChecker {
                     "the newest write-ahead log is absent: either it was deleted with the last commits, or the last start failed early",
                     fix: .advice(
                         "if a *.log file was deleted, put it back or use another monitor's store; otherwise start the monitor, "
-                            + "or accept the doubt with `monstore-tool PATH repair`"
+                            + "or accept the doubt with `\(ToolCommand.repair)`"
                     ))
             }
             guard files.hasLostLog else { return nil }
@@ -150,7 +151,7 @@ extension StoreChecker {
                 .error, Self.database, "the write-ahead log is missing, and with it the last commits",
                 fix: .advice(
                     "put the deleted *.log file back, or replace this monitor; if no other has an intact "
-                        + "store, run `monstore-tool recover`, or accept the loss with `monstore-tool PATH repair`"
+                        + "store, run `\(ToolCommand.recover)`, or accept the loss with `\(ToolCommand.repair)`"
                 ))
         }
 
@@ -168,13 +169,13 @@ extension StoreChecker {
                 .warning, Self.droppedTables,
                 "Ceph's destructive-repair has dropped \(table), so any key may be missing or outdated",
                 fix: .advice(
-                    "let `monstore-tool recover` combine this store with another monitor's or a backup; "
+                    "let `\(ToolCommand.recover)` combine this store with another monitor's or a backup; "
                         + "or accept the loss by moving \(Self.droppedTables) away"))
         }
 
         private func checkKeyring() -> Finding? {
             guard directory?.path != nil else { return nil }
-            let advice = "copy the keyring file from another monitor's data directory"
+            let advice: Advice = "copy the keyring file from another monitor's data directory"
             guard let keyring else {
                 // A cluster without cephx has no keyring, and the store does not record whether cephx is enabled.
                 return Finding(

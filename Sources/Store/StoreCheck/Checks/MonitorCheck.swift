@@ -56,14 +56,14 @@ extension StoreChecker {
     private mutating func checkSynchronization() throws {
         for mark in [StoreKeyName.inSync, StoreKeyName.forceSync] {
             guard try reader.value(of: StoreKey(StorePrefix.sync, mark)) != nil else { continue }
+            let advice: Advice =
+                "start the monitor, which clears its store and syncs from the other monitors; if it is the only monitor, restore a backup instead"
             list.add(
                 .warning, "mon_sync/\(mark)",
                 mark == StoreKeyName.inSync
                     ? "a sync from another monitor was interrupted, so the store may be inconsistent"
                     : "a full sync from another monitor was requested",
-                fix: .advice(
-                    "start the monitor, which clears its store and syncs from the other "
-                        + "monitors; if it is the only monitor, restore a backup instead"))
+                fix: .advice(advice))
         }
     }
 }

@@ -3,6 +3,7 @@ import CephEncoding
 import CephPlacement
 import MonitorStore
 import NIOCore
+import ToolAdvice
 
 // Every OSD map equals the one before it with an incremental applied, byte for byte: all daemons build it that
 // way, and compare checksums (OSDMonitor::update_from_paxos).
@@ -129,7 +130,7 @@ extension StoreChecker {
             fix: .advice(
                 "if swift-ceph-mon leads the quorum, wait: it corrects this once all PGs are clean. Until then, new OSDs "
                     + "and clients with older maps hang, and they need a restart afterwards. If you have no such quorum or "
-                    + "cannot wait, stop all monitors and OSDs, and run `monstore-tool recover`"
+                    + "cannot wait, stop all monitors and OSDs, and run `\(ToolCommand.recover)`"
             ))
     }
 

@@ -1,5 +1,6 @@
 import CephCommon
 import MonitorStore
+import ToolAdvice
 
 // Checks of the Paxos log. It has one transaction for each version from `first_committed` to
 // `last_committed`, and may have one uncommitted value (src/mon/Paxos.cc).
@@ -121,7 +122,7 @@ extension StoreChecker {
             && !replay.outcomes.contains { try !replay.agrees($0.key, $0.value, in: reader) }
     }
 
-    private static let notSafeToTurnBack =
+    private static let notSafeToTurnBack: Advice =
         "replace this monitor; rolling it back is unsafe, because the other monitors may have "
         + "committed the lost values with its vote"
 

@@ -3,9 +3,10 @@ import CephCommon
 import CephEncoding
 import ClusterFounding
 import MonitorStore
+import ToolAdvice
 
 extension StoreChecker {
-    private static let rebuildAgain = "run `monstore-tool PATH rebuild` again, with the same arguments"
+    private static let rebuildAgain: Advice = "run `\(ToolCommand.rebuild)` again, with the same arguments"
 
     /// Says what the first start makes of a rebuilt store, which cannot be undone.
     mutating func checkRebuiltStore() throws {

@@ -2,6 +2,7 @@ import CephCommon
 import CephPlacement
 import MonitorStore
 import NIOCore
+import ToolAdvice
 
 // Replaying the Paxos log must reproduce the contents of the store. On a mismatch, either side may be
 // outdated or corrupt, so a repair needs further evidence.
@@ -103,7 +104,7 @@ extension StoreChecker {
         return !service.stashesFullMaps || (fulls.newest(upTo: number) ?? 0) >= max(run.lowerBound, 1) - 1
     }
 
-    private static let undecided =
+    private static let undecided: Advice =
         "compare the key with another monitor, a backup or the daemon's keyring. Either the key "
         + "or the Paxos log is corrupt, or a tool changed the store; a monitor uses the key as it "
         + "is stored"

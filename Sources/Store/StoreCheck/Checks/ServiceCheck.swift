@@ -2,6 +2,7 @@ import CephCommon
 import CephEncoding
 import MonitorStore
 import StoreContents
+import ToolAdvice
 
 // Checks of the Paxos services. Each has one value for each version from `first_committed` to
 // `last_committed`. Some also have full maps, `full_N`, and `full_latest` names the newest
@@ -127,7 +128,7 @@ extension StoreChecker {
         guard oldest < state.first ?? 0 else {
             return .advice(
                 "an OSD that has been down could serve old data without the maps before epoch \(oldest); "
-                    + "replace this monitor, so that it syncs from the others, or run `monstore-tool recover`"
+                    + "replace this monitor, so that it syncs from the others, or run `\(ToolCommand.recover)`"
             )
         }
         // OSDs request full maps from the first one on, so that one must exist (OSDMonitor::encode_trim_extra).

@@ -3,6 +3,7 @@ import CephCommon
 import CephEncoding
 import CephPlacement
 import StoreContents
+import ToolAdvice
 
 /// The references from the state of one service to that of another. A recovery or repair may combine states of different ages.
 package struct ServiceReferences {
@@ -36,7 +37,7 @@ package struct ServiceReferences {
     }
 
     private static let rebuild = Finding.Fix.advice(
-        "replace this monitor; if no other has an intact store, run `monstore-tool recover`")
+        "replace this monitor; if no other has an intact store, run `\(ToolCommand.recover)`")
 
     private func pools(of map: MDSMap) -> [Finding] {
         ([("metadata", map.metadataPool)] + map.dataPools.map { ("data", $0) }).compactMap { role, id in

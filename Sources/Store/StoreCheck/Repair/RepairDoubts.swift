@@ -2,6 +2,7 @@ import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
+import ToolAdvice
 
 /// The ranges of keys in which a repaired store may have lost something, although its contents are consistent.
 ///
@@ -40,9 +41,9 @@ package enum RepairDoubts {
 
 extension StoreChecker {
     mutating func checkRepairDoubts() throws {
-        let advice =
-            "let `monstore-tool recover` combine this store with another monitor's or a backup; "
-            + "or accept the loss with `monstore-tool PATH rm monitor repair_gaps`"
+        let advice: Advice =
+            "let `\(ToolCommand.recover)` combine this store with another monitor's or a backup; "
+            + "or accept the loss with `\(ToolCommand.acceptRepairGaps)`"
         var seen: Set<String> = []
         for doubt in try RepairDoubts.recorded(in: reader).compactMap(\.doubt)
         where seen.insert(doubt).inserted {

@@ -3,6 +3,7 @@ import CephCommon
 import CephMessages
 import ConsensusTypes
 import StoreModel
+import ToolAdvice
 
 /// OSDs that have seen later epochs than the monitors have.
 private struct NewerOSDs {
@@ -146,7 +147,7 @@ package final class StaleStoreGuard: OSDMapComponent {
         detail.append(
             isFrozen
                 ? "osdmap updates are frozen, so that no pool is deleted. Stop the monitors and rebuild the store from the "
-                    + "OSDs' maps: monstore-tool recover. To continue and lose the pools created since: "
+                    + "OSDs' maps: \(ToolCommand.recover). To continue and lose the pools created since: "
                     + "ceph config set mon mon_osd_map_may_be_old true"
                 : "mon_osd_map_may_be_old is set: pools that the monitors don't know are deleted")
         next.add(

@@ -1,5 +1,6 @@
 import MonitorStore
 import NIOCore
+import ToolAdvice
 
 /// The checksum of one transaction in an undo trace.
 ///
@@ -15,9 +16,8 @@ enum TraceChecksum {
         var bytes = transaction.slice()
         guard let length = UInt32(exactly: bytes.readableBytes - envelopeSize + trailerSize) else {
             throw ToolError(
-                status: 74,
-                description:
-                    "cannot write the undo trace: the old values exceed 4 GiB; back up the store and pass --no-undo"
+                .inputOutput,
+                "cannot write the undo trace: the old values exceed 4 GiB; back up the store and pass --no-undo"
             )
         }
         bytes.setInteger(length, at: lengthOffset, endianness: .little)

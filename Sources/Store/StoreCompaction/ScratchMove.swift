@@ -4,18 +4,23 @@ import SystemSupport
 /// Replaces a store with a database from another disk, when its own disk has no space for both.
 ///
 /// The old files are deleted before the new ones arrive, so the move begins only if their space is certain to be enough.
-final class ScratchMove {
+package final class ScratchMove {
     private let directory: MonitorDirectory
     private let scratch: ScratchDisk
     private let shortage: SpaceShortage
     private let move: StoreMove
     private let holder: String
+    private let note: (String) -> Void
 
     /// The path at which the caller creates the new database.
-    var newDatabase: String { "\(holder)/store.db" }
+    package var newDatabase: String { "\(holder)/store.db" }
 
     /// Locks the store.
-    init(to directory: MonitorDirectory, through scratch: ScratchDisk, shortage: SpaceShortage) throws {
+    package init(
+        to directory: MonitorDirectory, through scratch: ScratchDisk, shortage: SpaceShortage,
+        note: @escaping (String) -> Void
+    ) throws {
+        self.note = note
         self.directory = directory
         self.scratch = scratch
         self.shortage = shortage
@@ -31,7 +36,7 @@ final class ScratchMove {
     deinit { if directory.unfinishedMove == nil { try? FileSystem.removeTree(holder) } }
 
     /// Whether the deletion of a store's files is certain to leave space for a database of this size.
-    static func isPossible(to directory: MonitorDirectory, size: UInt64) throws -> Bool {
+    package static func isPossible(to directory: MonitorDirectory, size: UInt64) throws -> Bool {
         try size + CompactionSpace.headroom <= ReclaimableSpace(database: directory.database).certain
     }
 
@@ -42,16 +47,16 @@ final class ScratchMove {
         throw shortage.needsLargerDisk(compacted: size)
     }
 
-    func requireCertainSpace() throws {
+    package func requireCertainSpace() throws {
         guard try !Self.isPossible(to: directory, size: size) else { return }
         throw try shortage.cannotReturn(
             needing: size + CompactionSpace.headroom, ReclaimableSpace(database: directory.database))
     }
 
-    func run() throws {
+    package func run() throws {
         for path in [newDatabase, holder, scratch.path] { try FileSystem.syncDirectory(path) }
         try requireCertainSpace()
-        Terminal.note(
+        note(
             "moving the store through \(holder); if this is interrupted, keep that directory and run compact again"
         )
         try DeferredStop.during { try move.run(from: newDatabase) }

@@ -2,10 +2,11 @@ import CephEncoding
 import MonitorStore
 import NIOCore
 import SystemSupport
+import ToolAdvice
 
 /// A file of encoded transactions, one after the other, as a monitor writes it
 /// (`mon_debug_dump_transactions`).
-struct TraceReader: ~Copyable {
+package struct TraceReader: ~Copyable {
     private let file: OpenFile
     private let size: Int
     private var offset = 0
@@ -13,29 +14,29 @@ struct TraceReader: ~Copyable {
     private var spooled: [Int]?
 
     /// Reads the transactions in the order of the file.
-    init(path: String) throws {
+    package init(path: String) throws {
         let status = try FileStatus(of: path)
         guard status.isRegularFile else {
-            throw ToolError(status: 74, description: "cannot read \(path): not a regular file")
+            throw ToolError(.inputOutput, "cannot read \(path): not a regular file")
         }
         file = try OpenFile(reading: path)
         size = status.size
     }
 
     /// Reads the transactions in the order in which they must be applied. For an ``UndoSpool``, that is backwards.
-    static func replaying(_ path: String) throws -> TraceReader {
+    package static func replaying(_ path: String, note: (String) -> Void) throws -> TraceReader {
         var reader = try TraceReader(path: path)
         let header = try UndoSpool.header()
         let hasHeader = try reader.file.readBuffer(min(reader.size, header.readableBytes), at: 0) == header
         // The spools of earlier versions have no header.
         if hasHeader || path.hasSuffix(".trace.part") {
-            reader.spooled = try reader.spooledOffsets(from: hasHeader ? header.readableBytes : 0)
+            reader.spooled = try reader.spooledOffsets(from: hasHeader ? header.readableBytes : 0, note: note)
         }
         return reader
     }
 
     /// The next transaction, or nil after the last one.
-    mutating func next() throws -> StoreTransaction? {
+    package mutating func next() throws -> StoreTransaction? {
         guard let start = spooled == nil ? offset : spooled?.popLast(), start < size else { return nil }
         let bytes = try encodedTransaction(at: start)
         offset = start + bytes.readableBytes
@@ -44,7 +45,7 @@ struct TraceReader: ~Copyable {
     }
 
     /// Verifies a spool, and returns the offsets of its complete transactions.
-    private func spooledOffsets(from first: Int) throws -> [Int] {
+    private func spooledOffsets(from first: Int, note: (String) -> Void) throws -> [Int] {
         // A command that was killed while it wrote a reverting transaction had not applied that change yet. But if
         // the file ends with a checksum, then a length beyond its end is corrupt.
         let tail = min(size, TraceChecksum.trailerSize)
@@ -52,7 +53,7 @@ struct TraceReader: ~Copyable {
         var (offsets, start) = ([Int](), first)
         while start < size {
             if mayBeTorn, try length(at: start) > size - start {
-                Terminal.note(
+                note(
                     "Ignoring the incomplete transaction at byte \(start), whose change was not applied")
                 break
             }
@@ -72,12 +73,13 @@ struct TraceReader: ~Copyable {
     private func encodedTransaction(at start: Int) throws -> ByteBuffer {
         let length = try length(at: start)
         guard length <= size - start else {
-            throw ToolError.corrupt(
-                "\(file.path) is truncated: the transaction at byte \(start) needs \(length) bytes")
+            throw ToolError(
+                .corrupt, "\(file.path) is truncated: the transaction at byte \(start) needs \(length) bytes")
         }
         let bytes = try file.readBuffer(length, at: start)
         if TraceChecksum.isWrong(in: bytes) {
-            throw ToolError.corrupt(
+            throw ToolError(
+                .corrupt,
                 "\(file.path) is corrupt: the transaction at byte \(start) has a wrong checksum; "
                     + "restore its keys from a backup or from another monitor")
         }

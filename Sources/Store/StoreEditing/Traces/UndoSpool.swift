@@ -51,13 +51,11 @@ final class UndoSpool {
     /// Writes the transactions to a trace file, newest first.
     func writeTrace(to path: String) throws {
         let spooled = try OpenFile(reading: file.path)
-        var output = try Output(path: path)
+        let trace = try path == "-" ? OpenFile(.output) : OpenFile(overwriting: path, mode: 0o600)
         for range in reverts.reversed() {
-            try spooled.readBuffer(range.count, at: range.lowerBound).withUnsafeReadableBytes {
-                try output.write($0)
-            }
+            try trace.write(Array(spooled.readBuffer(range.count, at: range.lowerBound).readableBytesView))
         }
-        try output.finish()
+        try trace.close()
         // The change is durable, so a power loss must not take both the trace and its spool.
         if FileSystem.isRegularFile(path) {
             try FileSystem.sync(path)

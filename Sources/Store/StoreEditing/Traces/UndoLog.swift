@@ -1,4 +1,3 @@
-import ArgumentParser
 import ByteText
 import CephEncoding
 import FoundationEssentials
@@ -6,36 +5,46 @@ import MonitorStore
 import NIOCore
 import SystemSupport
 
-/// The options for the trace file in which a command records how to undo its changes.
-struct UndoOption: ParsableArguments {
-    @Flag(inversion: .prefixedNo, help: "write a trace file that undoes the change")
-    var undo = true
-    @Option(help: ArgumentHelp("path of the undo trace", valueName: "file"))
-    var undoFile: String?
+/// Writes a reverting transaction before each transaction is applied. At the end, the file has them in
+/// reverse order, so that `replay-trace` restores the store.
+package struct UndoLog: ~Copyable {
+    /// Each batch costs two syncs, and several copies of it are in memory at once.
+    private static let batchSize = 4 << 20
+    /// The memory that an operation needs in addition to its key and value.
+    private static let operationSize = 200
+
+    /// Nil if the changes are not recorded.
+    private let spool: UndoSpool?
 
     /// Runs `change`, and writes the trace. If `change` fails partway, the trace undoes what it has applied.
-    func record(in directory: MonitorDirectory, _ change: (inout UndoLog) throws -> Void) throws {
-        var log = try open(for: directory)
+    /// - Parameters:
+    ///   - path: the trace file; nil records nothing.
+    ///   - written: receives that path if the file was written.
+    package static func record(
+        to path: String?, _ change: (inout UndoLog) throws -> Void, written: (String) -> Void
+    ) throws {
+        let spool = try path.map(UndoSpool.init(forTrace:))
+        var log = UndoLog(spool: spool)
+        guard let path, let spool else { return try change(&log) }
+        func finish() throws {
+            try spool.writeTrace(to: path)
+            try? spool.remove()
+            written(path)
+        }
         do {
             try change(&log)
         } catch {
             // The first error is the cause. If the trace cannot be written either, its spool remains.
-            try? log.finishAfterFailure()
+            try? spool.isEmpty ? spool.remove() : finish()
             throw error
         }
-        try log.finish()
+        try finish()
     }
 
-    private func open(for directory: MonitorDirectory) throws -> UndoLog {
-        guard undo else { return UndoLog() }
-        return try UndoLog(
-            path: undoFile ?? Self.freePath(in: directory.path ?? "\(directory.database)/.."),
-            store: directory
-        )
-    }
-
-    /// The spool of a killed command has the only copy of the old values, so its number is taken too.
-    private static func freePath(in directory: String) -> String {
+    /// The first unused name for a trace next to a store. The spool of a killed command has the only copy of the old values, so
+    /// its number is taken too.
+    package static func freePath(in store: MonitorDirectory) -> String {
+        let directory = store.path ?? "\(store.database)/.."
         var number = 1
         while ["trace", "trace.part"].contains(where: {
             FileSystem.exists("\(directory)/undo-\(number).\($0)")
@@ -44,38 +53,18 @@ struct UndoOption: ParsableArguments {
         }
         return "\(directory)/undo-\(number).trace"
     }
-}
-
-/// Writes a reverting transaction before each transaction is applied. At the end, the file has them in
-/// reverse order, so that `replay-trace` restores the store.
-struct UndoLog: ~Copyable {
-    /// Each batch costs two syncs, and several copies of it are in memory at once.
-    private static let batchSize = 4 << 20
-    /// The memory that an operation needs in addition to its key and value.
-    private static let operationSize = 200
-
-    private let path: String
-    private let storePath: String
-    /// Nil if the changes are not recorded.
-    private let spool: UndoSpool?
-
-    init() { (path, storePath, spool) = ("", "", nil) }
-
-    init(path: String, store: MonitorDirectory) throws {
-        spool = try UndoSpool(forTrace: path)
-        self.path = path
-        storePath = store.path ?? store.database
-    }
 
     /// Records on disk how to undo a transaction, then applies it.
-    mutating func apply(_ transaction: StoreTransaction, to database: any DatabaseStore) throws {
+    package mutating func apply(_ transaction: StoreTransaction, to database: any DatabaseStore) throws {
         try spool?.append(revert(of: transaction, in: database))
         try database.apply(transaction)
     }
 
     /// Erases all keys of a prefix, in batches of bounded size.
     /// - Parameter old: a snapshot of the database, which provides the values for the trace.
-    mutating func erase(prefix: String, of old: any KeyValueReader, in database: any DatabaseStore) throws {
+    package mutating func erase(prefix: String, of old: any KeyValueReader, in database: any DatabaseStore)
+        throws
+    {
         var erasure = StoreTransaction()
         var revert = StoreTransaction()
         var size = 0
@@ -127,21 +116,5 @@ struct UndoLog: ~Copyable {
             }
         }
         return result
-    }
-
-    fileprivate consuming func finishAfterFailure() throws {
-        guard let spool, spool.isEmpty else { return try finish() }
-        try spool.remove()
-    }
-
-    /// Replaces the spool by the trace, and prints its path.
-    fileprivate consuming func finish() throws {
-        guard let spool else { return }
-        try spool.writeTrace(to: path)
-        try? spool.remove()
-        Terminal.note(
-            "to undo: monstore-tool \(Escape.shellWord(storePath)) replay-trace "
-                + "\(Escape.shellWord(path))"
-        )
     }
 }

@@ -2,34 +2,34 @@ import ByteText
 import CephCommon
 import MonitorStore
 import SystemPackage
+import ToolAdvice
 
 /// The errors of a compaction, or of `repair --use`, that lacks space. Each size in them is measured, or is called an upper bound.
-struct SpaceShortage {
-    static let status: Int32 = 74
-
+package struct SpaceShortage {
     private let database: String
-    private let shellPath: String
+    private let path: String
     private let repairedCopy: String?
 
     /// - Parameter repairedCopy: the argument of `repair --use`; nil for a compaction.
-    init(_ directory: MonitorDirectory, repairedCopy: String? = nil) {
+    package init(_ directory: MonitorDirectory, repairedCopy: String? = nil) {
         database = directory.database
-        shellPath = Escape.shellWord(directory.path ?? directory.database)
+        path = directory.path ?? directory.database
         self.repairedCopy = repairedCopy.map(Escape.shellWord)
     }
 
+    private var shellPath: String { Escape.shellWord(path) }
     private var command: String { repairedCopy == nil ? "compact" : "repair --use" }
 
     var cannotOverwrite: ToolError {
         failure("this file system cannot even overwrite a file; free a few MiB, and run \(command) again")
     }
 
-    var needsCopyElsewhere: ToolError {
-        let repair = RepairAdvice.newDirectory(tool: "monstore-tool \(shellPath)", quote: "`")
+    package var needsCopyElsewhere: ToolError {
+        let repair = RepairAdvice.newDirectory(for: path, quote: "`")
         return failure("\(facts). Run \(repair) on another disk, and then the command that it prints")
     }
 
-    func cannotKeepOldStore(in path: String) -> ToolError {
+    package func cannotKeepOldStore(in path: String) -> ToolError {
         failure(
             "the old store is to be kept in \(path), which has \(CephUnits.bytes(DiskSpace(of: path)?.free ?? 0)) free. "
                 + "Make \(scratchSpace(for: size)) free there, or move the copy to a larger disk, and run \(command) again"
@@ -38,7 +38,7 @@ struct SpaceShortage {
 
     func needsScratch(for live: LiveData) -> ToolError {
         failure(
-            "\(facts). Run `monstore-tool \(shellPath) compact --scratch DIR`, with at most "
+            "\(facts). Run `\(ToolCommand.compactThroughScratch.on(path))`, with at most "
                 + "\(scratchSpace(for: min(live.bytes, size))) of space on another disk")
     }
 
@@ -68,7 +68,7 @@ struct SpaceShortage {
             return
                 "(1) mount --bind \(repairedCopy) \(shellPath), also in /etc/fstab, or set mon_data = \(repairedCopy); (2) start the monitor"
         }
-        return "(1) monstore-tool \(shellPath) store-copy NEW; "
+        return "(1) \(ToolCommand.copy.on(path)); "
             + "(2) mount --bind NEW \(shellPath), also in /etc/fstab, or set mon_data = NEW; (3) start the monitor"
     }
 
@@ -85,9 +85,8 @@ struct SpaceShortage {
 
     private func failure(_ reason: String) -> ToolError {
         ToolError(
-            status: Self.status,
-            description:
-                "cannot \(repairedCopy == nil ? "compact" : "replace") \(database): \(Errno.noSpace); no value was changed: \(reason)"
+            .inputOutput,
+            "cannot \(repairedCopy == nil ? "compact" : "replace") \(database): \(Errno.noSpace); no value was changed: \(reason)"
         )
     }
 }

@@ -1,11 +1,17 @@
 import MonitorStore
 import SystemSupport
+import ToolAdvice
 
 /// The directory of `compact --scratch` or `repair --use`, which for a moment has the only copy of the store.
-struct ScratchDisk {
+package struct ScratchDisk {
     let path: String
-    /// Whether the operator accepts a directory that a reboot may erase.
-    var acceptsVolatile = false
+    /// Asks the operator whether to use a directory that a reboot may erase.
+    private let confirm: (_ question: String) -> Bool
+
+    package init(path: String, confirm: @escaping (_ question: String) -> Bool = { _ in false }) {
+        self.path = path
+        self.confirm = confirm
+    }
 
     /// Creates the directory for one copy.
     func makeHolder() throws -> String {
@@ -14,18 +20,17 @@ struct ScratchDisk {
     }
 
     /// Says why a reboot may erase this directory; nil if it would not, or would erase the store anyway.
-    func risk(to database: String) throws -> String? {
+    package func risk(to database: String) throws -> String? {
         try Self.volatility(of: database) == nil ? Self.volatility(of: path) : nil
     }
 
     func confirmIfVolatile(for database: String) throws {
-        guard !acceptsVolatile, let reason = try risk(to: database) else { return }
+        guard let reason = try risk(to: database) else { return }
         let question = "\(path) \(reason), so a reboot during the compaction could lose the store. Continue?"
-        guard Confirmation.ask(question) != .given else { return }
+        guard !confirm(question) else { return }
         throw ToolError(
-            status: 1,
-            description:
-                "nothing changed: \(path) \(reason); choose a directory that survives a reboot, or pass --yes"
+            .refused,
+            "nothing changed: \(path) \(reason); choose a directory that survives a reboot, or pass --yes"
         )
     }
 

@@ -1,27 +1,43 @@
 import ByteText
 import CephCommon
 import MonitorStore
-import StoreCheck
+import StoreCompaction
 import SystemSupport
+import ToolAdvice
 
 /// Puts a repaired copy in the place of its original.
-struct RepairedCopy {
-    let copy: MonitorDirectory
-    /// The result of checking the copy.
-    let report: CheckReport
-    let original: MonitorDirectory
-    /// Whether the operator accepts the loss of changes that only the original has.
-    let acceptsLoss: Bool
-    /// Whether the operator accepts that the sectors of the original that cannot be read are gone for good.
-    let dropsUnreadable: Bool
+package struct RepairedCopy {
+    private let copy: MonitorDirectory
+    private let report: CheckReport
+    private let original: MonitorDirectory
+    private let acceptsLoss: Bool
+    private let dropsUnreadable: Bool
+    private let note: (String) -> Void
+
+    /// - Parameters:
+    ///   - report: the result of checking the copy.
+    ///   - acceptsLoss: whether the operator accepts the loss of changes that only the original has.
+    ///   - dropsUnreadable: whether the operator accepts that the sectors of the original that cannot be read are gone for good.
+    ///   - note: receives progress messages and warnings.
+    package init(
+        copy: MonitorDirectory, report: CheckReport, original: MonitorDirectory, acceptsLoss: Bool,
+        dropsUnreadable: Bool, note: @escaping (String) -> Void
+    ) {
+        self.copy = copy
+        self.report = report
+        self.original = original
+        self.acceptsLoss = acceptsLoss
+        self.dropsUnreadable = dropsUnreadable
+        self.note = note
+    }
 
     /// The file in a copy with the ``DatabaseDirectory/fingerprint(of:)`` that the original had before the repair read it.
-    static func originFile(in copy: MonitorDirectory) -> String {
+    package static func originFile(in copy: MonitorDirectory) -> String {
         "\(copy.path ?? copy.database)/repaired_from"
     }
 
     /// - Returns: the directory that keeps the old database, and the old versions of the files that have changed.
-    func install() throws -> String {
+    package func install() throws -> String {
         if try needsMove() { return try moveFromOtherDisk() }
         do {
             return try translated(exchange)
@@ -62,7 +78,7 @@ struct RepairedCopy {
     private func moveFromOtherDisk() throws -> String {
         let directory = copy.path ?? FileSystem.parent(of: copy.database)
         let scratch = ScratchDisk(path: directory)
-        let move = try ScratchMove(to: original, through: scratch, shortage: shortage)
+        let move = try ScratchMove(to: original, through: scratch, shortage: shortage, note: note)
         try refuseUnfitCopy()
         if let risk = try scratch.risk(to: original.database) {
             throw refusal(
@@ -86,28 +102,25 @@ struct RepairedCopy {
 
     /// A read error may pass, and the move deletes the only file from which that data could then be read.
     private func keepOldStore(as kept: String) throws {
-        Terminal.note("the store's disk is too full for both stores; copying the old one to \(kept)")
+        note("the store's disk is too full for both stores; copying the old one to \(kept)")
         do {
             let skipped = try DatabaseDirectory.duplicate(
                 original.database, as: kept, skipsBadSectors: dropsUnreadable)
             if skipped > 0 {
-                Terminal.note("\(CephUnits.bytes(UInt64(skipped))) could not be read, and are zeros there")
+                note("\(CephUnits.bytes(UInt64(skipped))) could not be read, and are zeros there")
             }
         } catch let error as StoreError where error.isUnreadableBlock {
             throw ToolError(
-                status: 74,
-                description:
-                    "cannot keep all of the old store: \(error); nothing was changed. Check the disk (dmesg). If the error passes, "
+                .inputOutput,
+                "cannot keep all of the old store: \(error); nothing was changed. Check the disk (dmesg). If the error passes, "
                     + "remove the copy and start again. If it lasts, free space for both stores, or lose the unreadable data for good with "
-                    + "'monstore-tool PATH repair --use \(Escape.shellWord(copy.path ?? copy.database)) --drop-unreadable'"
+                    + "'\(ToolCommand.useCopyDroppingUnreadable.on(original.path ?? original.database, with: copy.path ?? copy.database))'"
             )
         }
     }
 
     private func refusal(_ reason: String) -> ToolError {
-        ToolError(
-            status: 64,
-            description: "cannot use \(copy.path ?? copy.database): \(reason); nothing was changed")
+        ToolError(.usage, "cannot use \(copy.path ?? copy.database): \(reason); nothing was changed")
     }
 
     private func installSmallFiles(keepingOldIn kept: String) throws {
@@ -138,7 +151,7 @@ struct RepairedCopy {
                 "\(change); stop the monitor, remove the copy and run 'repair' again, or pass --yes to lose the changes"
             )
         }
-        Terminal.note("warning: \(change). Only the old store has those changes")
+        note("warning: \(change). Only the old store has those changes")
     }
 
     /// The fsid in a store, which may be too corrupt to be opened.
