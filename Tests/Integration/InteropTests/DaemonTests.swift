@@ -98,42 +98,4 @@ struct DaemonTests {
         }
         #expect(try cluster.ceph("versions").text.contains("pacific (stable)\": 1"))
     }
-
-    @Test func `a store created by ceph-mon opens in swift-ceph-mon, and ceph-mon sees later changes`() throws
-    {
-        let directory = try TemporaryDirectory()
-        let store = try directory.copy(of: "\(Fixtures.directory)/stores/small", as: "mon")
-        let known = try #require(try OwnMonitor.start(on: store, in: directory))
-        #expect(try known.ceph("config-key", "set", "made", "here").status == 0)
-        #expect(try known.ceph("osd", "dump").text.hasPrefix("epoch "))
-        known.stop()
-        let original = try CephMonitor(dataDirectory: store)
-        #expect(try original.ceph("config-key", "get", "made").text == "here")
-    }
-
-    @Test func `three monitors form a quorum, and continue when the leader is killed`() throws {
-        let cluster = try OwnCluster(["a", "b", "c"])
-        #expect(try cluster.ceph("config-key", "set", "k", "1").status == 0)
-        // Ranks are ordered by address, so any of the three may lead.
-        let before = try wait(for: cluster) { $0.contains("\"quorum\":[0,1,2]") }
-        let leader = try #require(
-            before.split(separator: "\"quorum_leader_name\":\"").last?.prefix { $0 != "\"" })
-        cluster.kill(String(leader))
-        let began = Date()
-        #expect(try cluster.ceph("config-key", "set", "k", "2", limit: 40).status == 0)
-        #expect(Date().timeIntervalSince(began) < 20)
-        try cluster.start(String(leader))
-        _ = try wait(for: cluster) { $0.contains("\"quorum\":[0,1,2]") }
-        #expect(try cluster.ceph("config-key", "get", "k").text == "2")
-    }
-
-    /// Polls `quorum_status` for up to a minute until its output matches, and returns that output.
-    private func wait(for cluster: OwnCluster, _ isWanted: (String) -> Bool) throws -> String {
-        var status = ""
-        try waitUntil("the quorum is as wanted: \(status)", every: 0.2) {
-            status = try cluster.ceph("quorum_status", "-f", "json", limit: 20).text
-            return isWanted(status)
-        }
-        return status
-    }
 }

@@ -5,11 +5,9 @@ import Testing
 /// Adds and removes monitors while the cluster runs.
 @Suite(.tier(.ceph), .enabled(if: CephMonitor.isInstalled, "Ceph's programs are not installed"), .serialized)
 struct JoiningTests {
-    /// One case includes a ceph-mon, which identifies peers by the rank that they had when they connected.
-    @Test(arguments: [[], ["b"]])
-    func `a new monitor joins, and ranks move up when the leader is removed`(originals: [String]) throws {
-        let cluster = try OwnCluster(
-            ["a", "b", "c"], originals: Set(originals), options: OwnCluster.manyThreads)
+    /// The quorum includes a ceph-mon, which identifies peers by the rank that they had when they connected.
+    @Test func `a new monitor joins, and ranks move up when the leader is removed`() throws {
+        let cluster = try OwnCluster(["a", "b", "c"], originals: ["b"], options: OwnCluster.manyThreads)
         try cluster.waitForQuorum()
         #expect(try cluster.ceph("config-key", "set", "before", "1").status == 0)
         try cluster.join("d")

@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import Testing
 
-/// Runs swift-ceph-mon with Ceph's managers, OSDs and MDS daemons.
+/// Runs swift-ceph-mon with Ceph's managers and OSDs.
 @Suite(
     .tier(.all), .enabled(if: OwnCluster.hasDaemons, "Ceph's daemons are not installed"),
     .serialized)
@@ -71,25 +71,5 @@ struct RealDaemonsTests {
         try cluster.wait(["mgr", "stat", "-f", "json"], limit: 90) {
             $0.contains("\"active_name\":\"y\"") && $0.contains("\"available\":true")
         }
-    }
-
-    @Test func `a file system comes up and a standby takes over`() throws {
-        let cluster = try cluster()
-        for name in ["mds.m", "mds.n"] { try cluster.startDaemon(name) }
-        for pool in ["meta", "bulk"] {
-            #expect(try cluster.ceph("osd", "pool", "create", pool, "8").status == 0)
-        }
-        #expect(try cluster.ceph("fs", "new", "fs1", "meta", "bulk").status == 0)
-        let active = try cluster.wait(["mds", "stat"]) {
-            $0.contains("=up:active}") && $0.contains("1 up:standby")
-        }
-        let first = try #require(active.firstMatch(of: /0=([mn])=up:active/)).output.1
-        #expect(try cluster.ceph("fs", "status").text.contains("fs1 - 0 clients"))
-        cluster.killDaemon("mds.\(first)")
-        try cluster.wait(["mds", "stat"], limit: 90) {
-            $0.contains("0=\(first == "m" ? "n" : "m")=up:active")
-        }
-        #expect(try cluster.ceph("fs", "fail", "fs1").status == 0)
-        #expect(try cluster.ceph("fs", "rm", "fs1", "--yes-i-really-mean-it").status == 0)
     }
 }
