@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import SeededRandom
 import Testing
 
 struct CapabilityTests {
@@ -164,23 +165,30 @@ struct CapabilityTests {
         #expect(error("allow rx", .tentacle) == "mds capability parse failed, stopped at 'x' of 'allow rx'")
     }
 
-    @Test("Any text is a capability or an error")
+    @Test("Random text is accepted or rejected, and no newer release rejects what 16.2 accepts")
     func hostile() {
         let pieces = [
             "allow", " ", "r", "w", "*", "profile", "=", "\"", "'", "command", "with", "a", ",", ";",
             "network",
             "1.2.3.4/8", "pool", "tag", "\t", "class", "uid=", "99999999999999999999", "fsname", "\u{0}", "é",
         ]
-        var seed: UInt64 = 3
-        for _ in 0..<5000 {
-            var text = ""
-            for _ in 0..<14 {
-                seed = seed &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
-                text += pieces[Int(seed >> 33) % pieces.count]
-            }
-            for service in ["mon", "osd", "mds", "mgr"] {
-                try? CapsValidation.validate(service: service, text: text, release: .pacific)
+        var random = SeededRandom(seed: 3)
+        var accepted = 0
+        for round in 0..<5000 {
+            // Without a valid beginning, nearly every text would be rejected at its first word.
+            let beginning = round.isMultiple(of: 2) ? "allow " : ""
+            let count = Int.random(in: 1...14, using: &random)
+            let text =
+                beginning + (0..<count).compactMap { _ in pieces.randomElement(using: &random) }.joined()
+            for service in ["mon", "osd", "mds", "mgr"] where Self.isValid(text, for: service, in: .pacific) {
+                accepted += 1
+                #expect(Self.isValid(text, for: service, in: .newest), "\(service) \(text.debugDescription)")
             }
         }
+        #expect((50..<2000).contains(accepted))
+    }
+
+    private static func isValid(_ text: String, for service: String, in release: CephRelease) -> Bool {
+        (try? CapsValidation.validate(service: service, text: text, release: release)) != nil
     }
 }

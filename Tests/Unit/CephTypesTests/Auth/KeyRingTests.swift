@@ -3,6 +3,7 @@ import CephCommon
 import CephEncoding
 import Foundation
 import NIOCore
+import SeededRandom
 import Testing
 
 struct KeyRingTests {
@@ -90,22 +91,26 @@ struct KeyRingTests {
         #expect(Base64.decode("AA\nAA") == [0, 0, 0])
     }
 
-    @Test("Any text is a keyring or an error")
-    func hostile() {
+    @Test("Random text is rejected, or is a keyring that a file and the binary format keep")
+    func hostile() throws {
         let pieces = [
             "[", "]", "client.a", "\n", "=", "\"", "'", "\\", "#", "key", "caps mon", " ", "\t", Self.key,
             "\u{0}",
         ]
-        var seed: UInt64 = 7
-        for _ in 0..<5000 {
-            var text = ""
-            for _ in 0..<12 {
-                seed = seed &* 6_364_136_223_846_793_005 &+ 1_442_695_040_888_963_407
-                text += pieces[Int(seed >> 33) % pieces.count]
-            }
-            _ = try? KeyRing(text: text)
-            _ = try? KeyRing(bytes: ByteBuffer(string: text + "\n"))
+        var random = SeededRandom(seed: 7)
+        var accepted = 0
+        for round in 0..<5000 {
+            // Without a valid beginning, nearly every text would be rejected in its first line.
+            let beginning = round.isMultiple(of: 2) ? "[client.a]\nkey = \(Self.key)\ncaps mon = " : ""
+            let middle = (0..<12).compactMap { _ in pieces.randomElement(using: &random) }.joined()
+            let text = beginning + middle + "\n"
+            let fromFile = try? KeyRing(bytes: ByteBuffer(string: text))
+            guard let ring = try? KeyRing(text: text) else { continue }
+            accepted += 1
+            #expect(fromFile == ring, "\(text.debugDescription)")
+            #expect(try KeyRing(bytes: ring.binary) == ring, "\(text.debugDescription)")
         }
+        #expect((50..<2500).contains(accepted))
     }
 }
 
