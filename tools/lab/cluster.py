@@ -1,8 +1,10 @@
 """Monitors of either kind, and Ceph's other daemons."""
 
 import json
+import re
 import shlex
 import socket
+import string
 import uuid
 from collections.abc import Iterator, Sequence
 from pathlib import Path
@@ -71,17 +73,36 @@ class Cluster(Processes):
         """Runs a program of the root."""
         return run(*self.root.command(*command), stdin=stdin, seconds=seconds, env=self.environment)
 
-    def create_monitors(self, program: Sequence[str], settings: str, addresses: Sequence[str] = ("127.0.0.1",) * 3) -> None:
+    def create_monitors(
+        self, program: Sequence[str], settings: str, addresses: Sequence[str] = ("127.0.0.1",) * 3, ports: Iterator[int] = PORTS
+    ) -> None:
         """Writes ceph.conf and the keyring, and creates the stores of mon.a, mon.b and so on. The settings continue [mon]."""
-        options = [word for address in addresses for word in ("--host", address, "--monitor", f"{next(PORTS)},{next(PORTS)}")]
+        options = [word for address in addresses for word in ("--host", address, "--monitor", f"{next(ports)},{next(ports)}")]
         self.conf.write_text(run(REPOSITORY / "tools/lib/ceph-conf", "--directory", self.directory, *options, settings))
-        run(REPOSITORY / "tools/lib/make-monitors", self.conf, self.root.path, *program, env=self.environment)
+        self.create_stores(program)
 
-    def create_key(self, name: str) -> None:
+    def create_stores(self, program: Sequence[str]) -> None:
+        """Writes the files `keyring` and `monmap`, and creates a store for each address vector in the mon_host of ceph.conf."""
+        keyring = self.directory / "keyring"
+        monmap = self.directory / "monmap"
+        self.run("ceph-authtool", "--create-keyring", keyring, "--gen-key", "-n", "mon.", "--cap", "mon", "allow *")
+        capabilities = [word for service in ("mon", "osd", "mds", "mgr") for word in ("--cap", service, "allow *")]
+        self.run("ceph-authtool", keyring, "--gen-key", "-n", "client.admin", *capabilities)
+        vectors = dict(zip(string.ascii_lowercase, re.findall(r"\[.*?]", self._setting("mon_host"))))
+        members = [word for name, vector in vectors.items() for word in ("--addv", name, vector)]
+        self.run("monmaptool", "--create", "--fsid", self._setting("fsid"), *members, monmap)
+        for name in vectors:
+            run(*program, "-c", self.conf, "-i", name, "--mkfs", "--monmap", monmap, "--keyring", keyring, env=self.environment)
+
+    def _setting(self, name: str) -> str:
+        return str(re.findall(rf"^{name} = (.*)", self.conf.read_text(), re.MULTILINE)[0])
+
+    def create_key(self, name: str, capabilities: str = "") -> None:
         """Writes a new key to the daemon's data directory, and adds it to the cluster's keyring."""
         own = self.directory / name / "keyring"
         own.parent.mkdir(exist_ok=True)
-        self.must(f"auth add {name} mon 'profile {name[:3]}' mgr 'allow *' osd 'allow *' mds 'allow *'", f"auth get {name} -o {own}")
+        capabilities = capabilities or f"mon 'profile {name[:3]}' mgr 'allow *' osd 'allow *' mds 'allow *'"
+        self.must(f"auth add {name} {capabilities}", f"auth get {name} -o {own}")
         self.add_to_keyring(own.read_text())
 
     def add_to_keyring(self, entry: str) -> None:
