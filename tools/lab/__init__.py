@@ -9,5 +9,5 @@
   cluster      monitors of either kind, and Ceph's other daemons
   faults       frozen and slow disks
 
-Shell scripts use the lab through the program tools/lab/main.
+A script that starts a cluster is written in Python. Shell scripts only enter namespaces, through the program tools/lab/main.
 """
