@@ -96,7 +96,8 @@ public struct AddressReader {
         let rest = String(decoding: bytes[position...], as: UTF8.self)
         // Only digits are consumed: a signed number yields its value, but parsing resumes at the sign.
         _ = take { (0x30...0x39).contains($0) }
-        return Int32(truncatingIfNeeded: strtol(rest, nil, 10))
+        // Sound: Swift passes a string to C with its terminator.
+        return Int32(truncatingIfNeeded: unsafe strtol(rest, nil, 10))
     }
 
     private mutating func wrappedPort() -> UInt16? {
@@ -107,17 +108,21 @@ public struct AddressReader {
     /// Parses a numeric IPv4 address or, failing that, an IPv6 address. Host names are not accepted.
     private mutating func host() -> (family: UInt16, bytes: [UInt8])? {
         var reader = self
-        var bytes = [UInt8](repeating: 0, count: 4)
         let short = reader.take { (0x30...0x39).contains($0) || $0 == UInt8(ascii: ".") }
-        if inet_pton(AF_INET, short, &bytes) == 1 {
+        if let bytes = Self.hostBytes(of: short, isIPv6: false) {
             self = reader
             return (SocketAddress.ipv4, bytes)
         }
         reader = self
-        bytes = [UInt8](repeating: 0, count: 16)
         let long = reader.take { $0 == UInt8(ascii: ":") || Character(Unicode.Scalar($0)).isHexDigit }
-        guard inet_pton(AF_INET6, long, &bytes) == 1 else { return nil }
+        guard let bytes = Self.hostBytes(of: long, isIPv6: true) else { return nil }
         self = reader
         return (SocketAddress.ipv6, bytes)
+    }
+
+    /// Sound: the output has the size of the family's addresses.
+    private static func hostBytes(of text: String, isIPv6: Bool) -> [UInt8]? {
+        var bytes = [UInt8](repeating: 0, count: isIPv6 ? 16 : 4)
+        return unsafe inet_pton(isIPv6 ? AF_INET6 : AF_INET, text, &bytes) == 1 ? bytes : nil
     }
 }

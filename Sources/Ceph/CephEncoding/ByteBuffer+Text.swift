@@ -1,3 +1,4 @@
+import ByteText
 import NIOCore
 
 // NIO's own conversions replace invalid UTF-8, and would write escaped bytes as private-use scalars.
@@ -7,5 +8,5 @@ extension ByteBuffer {
     package init(cephText text: String) { self.init(bytes: text.cephBytes) }
 
     /// The readable bytes, as `String(cephBytes:)` converts them.
-    package var cephText: String { withUnsafeReadableBytes { String(cephBytes: $0) } }
+    package var cephText: String { withReadableSpan { String(cephBytes: $0) } }
 }

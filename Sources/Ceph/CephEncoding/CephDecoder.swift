@@ -1,3 +1,4 @@
+import ByteText
 import NIOCore
 
 /// Reads Ceph's bufferlist encoding from a `ByteBuffer` without copying it.
@@ -92,10 +93,9 @@ public struct CephDecoder {
     public mutating func integer<T: FixedWidthInteger>(_ type: T.Type = T.self) throws -> T {
         let size = MemoryLayout<T>.size
         guard remaining >= size else { throw tooShort(forIntegerOf: size) }
-        // `end` is never beyond the written bytes.
-        let value = bytes.withVeryUnsafeBytes { $0.loadUnaligned(fromByteOffset: position, as: T.self) }
+        let value: T = bytes.littleEndian(at: position)
         position &+= size
-        return T(littleEndian: value)
+        return value
     }
 
     /// Reads the next `count` bytes as a slice that shares the buffer's storage.
@@ -129,28 +129,22 @@ public struct CephDecoder {
 
     /// Passes the next `count` bytes to `body` without copying them.
     @inlinable
-    public mutating func withBytes<R>(_ count: Int, _ body: (UnsafeRawBufferPointer) throws -> R) throws -> R
-    {
+    public mutating func withSpan<R>(_ count: Int, _ body: (Span<UInt8>) throws -> R) throws -> R {
         guard count >= 0, count <= remaining else { throw tooShort(forBytes: count) }
-        // The view begins at the reader index, which is where this decoder began.
-        let from = position &- bytes.readerIndex
-        let result = try bytes.withUnsafeReadableBytes { all in
-            try body(UnsafeRawBufferPointer(rebasing: all[from..<(from &+ count)]))
-        }
+        let from = position
+        let result = try bytes.withWrittenSpan { try body($0.extracting(from..<(from &+ count))) }
         position &+= count
         return result
     }
 
     /// Passes up to `limit` of the next bytes to `body`, and advances by the size that `body` returns.
     @inlinable
-    public mutating func withUpcoming<R>(
-        _ limit: Int, _ body: (UnsafeRawBufferPointer) -> (value: R, size: Int)?
+    public mutating func withUpcomingSpan<R>(
+        _ limit: Int, _ body: (Span<UInt8>) -> (value: R, size: Int)?
     ) -> R? {
-        let from = position &- bytes.readerIndex
-        let available = min(limit, remaining)
-        let result = bytes.withUnsafeReadableBytes { all in
-            body(UnsafeRawBufferPointer(rebasing: all[from..<(from &+ available)]))
-        }
+        let from = position
+        let available = max(0, min(limit, remaining))
+        let result = bytes.withWrittenSpan { body($0.extracting(from..<(from &+ available))) }
         guard let result, result.size >= 0, result.size <= available else { return nil }
         position &+= result.size
         return result.value
@@ -170,13 +164,7 @@ public struct CephDecoder {
     public mutating func integers<T: FixedWidthInteger>(_ type: T.Type = T.self) throws -> [T] {
         let size = MemoryLayout<T>.size
         let count = try count(minimumSize: size)
-        return try withBytes(count * size) { bytes in
-            [T](unsafeUninitializedCapacity: count) { target, filled in
-                UnsafeMutableRawBufferPointer(target).copyMemory(from: bytes)
-                for index in 0..<count { target[index] = T(littleEndian: target[index]) }
-                filled = count
-            }
-        }
+        return try withSpan(count * size) { $0.littleEndianIntegers() }
     }
 
     // Errors are built out of line, which keeps the field readers small enough to inline.

@@ -48,7 +48,7 @@ public struct CephEncoder {
     /// Appends a little-endian integer.
     @inlinable
     public mutating func integer<T: FixedWidthInteger>(_ value: T) {
-        buffer.append(count: MemoryLayout<T>.size) { $0.storeBytes(of: value.littleEndian, as: T.self) }
+        buffer.append(littleEndian: value)
     }
 
     /// Appends a 32-bit element count or byte length.
@@ -74,7 +74,7 @@ public struct CephEncoder {
     public mutating func integers<T: FixedWidthInteger>(_ values: [T]) {
         count(values.count)
         if 1.littleEndian == 1 {
-            _ = values.withUnsafeBytes { buffer.writeBytes($0) }
+            buffer.append(values.span)
         } else {
             for value in values { integer(value) }
         }

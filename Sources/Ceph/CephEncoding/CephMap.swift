@@ -22,17 +22,17 @@ extension Int64: CephOrdered {}
 extension String: CephOrdered {
     public static func precedes(_ left: String, _ right: String) -> Bool {
         // Iterating over `utf8` would locate the string's storage again for every byte.
-        var (left, right) = (left, right)
-        let order: Bool? = left.withUTF8 { left in
-            right.withUTF8 { right in
-                guard let (one, other) = zip(left, right).first(where: { $0 != $1 }) else {
-                    return left.count < right.count
-                }
-                // Escaped bytes sort after ASCII, as the original bytes do, but also after all other text.
-                return Swift.min(one, other) < 0x80 ? one < other : nil
+        let leftBytes = left.utf8Span.span
+        let rightBytes = right.utf8Span.span
+        for index in 0..<Swift.min(leftBytes.count, rightBytes.count)
+        where leftBytes[index] != rightBytes[index] {
+            // Escaped bytes sort after ASCII, as the original bytes do, but also after all other text.
+            guard Swift.min(leftBytes[index], rightBytes[index]) < 0x80 else {
+                return left.cephBytes.lexicographicallyPrecedes(right.cephBytes)
             }
+            return leftBytes[index] < rightBytes[index]
         }
-        return order ?? left.cephBytes.lexicographicallyPrecedes(right.cephBytes)
+        return leftBytes.count < rightBytes.count
     }
 }
 
@@ -74,25 +74,21 @@ public struct CephMap<Key: CephOrdered, Value> {
 
     /// The index of the first key that is not before `key`.
     @inlinable public func lowerBound(_ key: Key) -> Int {
-        if !isEmpty, Key.precedes(self.key(at: count - 1), key) { return count }
+        let elements = storage.span
         var low = 0
-        var high = count
+        var high = elements.count
+        if high > 0, Key.precedes(elements[high - 1].key, key) { return high }
         while low < high {
-            let middle = (low + high) / 2
-            if Key.precedes(self.key(at: middle), key) { low = middle + 1 } else { high = middle }
+            // The sum of two array indices cannot overflow.
+            let middle = (low &+ high) >> 1
+            if Key.precedes(elements[middle].key, key) { low = middle + 1 } else { high = middle }
         }
         return low
     }
 
     /// Returns the key at `index`. `storage[index].key` would also copy the value, which may be large.
     /// - Parameter index: below ``count``.
-    @inlinable func key(at index: Int) -> Key {
-        storage.withUnsafeBufferPointer { elements in
-            // A tuple begins with its first element.
-            let element = UnsafeRawPointer(elements.baseAddress.unsafelyUnwrapped + index)
-            return element.assumingMemoryBound(to: Key.self).pointee
-        }
-    }
+    @inlinable func key(at index: Int) -> Key { storage.span[index].key }
 
     @inlinable func index(of key: Key) -> (index: Int, found: Bool) {
         let index = lowerBound(key)
@@ -190,13 +186,9 @@ extension CephMap: ExpressibleByDictionaryLiteral {
 extension CephMap: Equatable where Key: Equatable, Value: Equatable {
     public static func == (left: Self, right: Self) -> Bool {
         // Large maps are often compared with their copies to find changes, so check for shared storage first.
-        left.storage.withUnsafeBufferPointer { left in
-            right.storage.withUnsafeBufferPointer { right in
-                left.count == right.count
-                    && (left.baseAddress == right.baseAddress
-                        || left.elementsEqual(right) { $0.key == $1.key && $0.value == $1.value })
-            }
-        }
+        guard left.storage.count == right.storage.count else { return false }
+        if left.storage.span.isIdentical(to: right.storage.span) { return true }
+        return left.storage.elementsEqual(right.storage) { $0.key == $1.key && $0.value == $1.value }
     }
 }
 extension CephMap: Hashable where Key: Hashable, Value: Hashable {

@@ -9,20 +9,12 @@ extension String: CephCodable {
             self.init()
             return
         }
-        self = try decoder.withBytes(count) { String(cephBytes: $0) }
+        self = try decoder.withSpan(count) { String(cephBytes: $0) }
     }
 
     public func encode(into encoder: inout CephEncoder) {
-        var text = self
-        let written: Void? = text.withUTF8 { utf8 in
-            guard String.isPlain(utf8) else { return nil }
-            encoder.buffer.append(count: 4 + utf8.count) { room in
-                room.storeBytes(of: UInt32(utf8.count).littleEndian, as: UInt32.self)
-                if let start = utf8.baseAddress { (room + 4).copyMemory(from: start, byteCount: utf8.count) }
-            }
-            return ()
-        }
-        guard written == nil else { return }
+        let text = utf8Span
+        if text.isPlain { return encoder.buffer.append(lengthPrefixed: text.span) }
         let bytes = cephBytes
         encoder.count(bytes.count)
         encoder.raw(bytes)

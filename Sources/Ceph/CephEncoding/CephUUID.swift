@@ -54,19 +54,12 @@ extension CephUUID: CephOrdered, Comparable {
 
 extension CephUUID: PlainText {
     public func write(to text: inout [UInt8]) {
-        let digits: StaticString = "0123456789abcdef"
-        withUnsafeTemporaryAllocation(of: UInt8.self, capacity: 36) { bytes in
-            var place = 0
+        text.append(addingCapacity: 36) { bytes in
             for index in 0..<32 {
-                if index == 8 || index == 12 || index == 16 || index == 20 {
-                    bytes[place] = UInt8(ascii: "-")
-                    place += 1
-                }
-                let digit = (index < 16 ? high : low) >> UInt64(60 - index % 16 * 4) & 15
-                bytes[place] = digits.utf8Start[Int(digit)]
-                place += 1
+                if index == 8 || index == 12 || index == 16 || index == 20 { bytes.append(UInt8(ascii: "-")) }
+                let digit = UInt8((index < 16 ? high : low) >> UInt64(60 - index % 16 * 4) & 15)
+                bytes.append(digit < 10 ? UInt8(ascii: "0") + digit : UInt8(ascii: "a") - 10 + digit)
             }
-            text.append(contentsOf: bytes)
         }
     }
 }

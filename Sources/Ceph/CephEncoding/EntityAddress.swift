@@ -43,7 +43,7 @@ extension EntityAddress: CephCodable {
 
     /// Decodes an address whose marker byte was already read, for example by ``EntityAddressVector``.
     init(marker: UInt8, from decoder: inout CephDecoder) throws {
-        if marker == 1, let address = decoder.withUpcoming(46, EntityAddress.current) {
+        if marker == 1, let address = decoder.withUpcomingSpan(46, EntityAddress.current) {
             self = address
             return
         }
@@ -64,16 +64,14 @@ extension EntityAddress: CephCodable {
 
     /// Fast path for the current encoding, starting after the marker; returns nil for anything unusual. A map
     /// can contain tens of thousands of addresses.
-    private static func current(_ bytes: UnsafeRawBufferPointer) -> (value: EntityAddress, size: Int)? {
-        func word(_ at: Int) -> UInt32 {
-            UInt32(littleEndian: bytes.loadUnaligned(fromByteOffset: at, as: UInt32.self))
-        }
+    private static func current(_ bytes: Span<UInt8>) -> (value: EntityAddress, size: Int)? {
+        func word(_ at: Int) -> UInt32 { bytes.littleEndian(at: at) }
         guard bytes.count >= 20, bytes[0] == 1, bytes[1] == 1 else { return nil }
         let size = 6 + Int(word(2))
         let socketSize = Int(word(14))
         guard size <= bytes.count, socketSize >= 2, size == 18 + socketSize else { return nil }
-        let family = UInt16(littleEndian: bytes.loadUnaligned(fromByteOffset: 18, as: UInt16.self))
-        let rest = UnsafeRawBufferPointer(rebasing: bytes[20..<size])
+        let family = bytes.littleEndian(at: 18, as: UInt16.self)
+        let rest = bytes.extracting(20..<size)
         guard let socket = SocketAddress(family: family, raw: rest) else { return nil }
         var address = EntityAddress(nonce: word(10), socket: socket)
         address.rawKind = word(6)
@@ -98,22 +96,14 @@ extension EntityAddress: CephCodable {
         let kind = isOld ? Kind.legacy.rawValue : rawKind
         // Write the marker, the envelope (version, compat, length) and the body in one append.
         let socketSize = socket.wireSize
-        encoder.buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: 19 + socketSize) { bytes in
-            func put<T: FixedWidthInteger>(_ value: T, _ at: Int) {
-                bytes.storeBytes(of: value.littleEndian, toByteOffset: at, as: T.self)
-            }
-            put(UInt8(1), 0)
-            put(UInt16(0x0101), 1)
-            put(UInt32(12 + socketSize), 3)
-            put(kind, 7)
-            put(nonce, 11)
-            put(UInt32(socketSize), 15)
-            guard socketSize > 0 else { return 19 }
-            put(socket.family, 19)
-            socket.withRawBytes {
-                UnsafeMutableRawBufferPointer(rebasing: bytes[21..<(19 + socketSize)]).copyMemory(from: $0)
-            }
-            return 19 + socketSize
+        encoder.buffer.append(upTo: 19 + SocketAddress.largestWireSize) { bytes in
+            bytes.append(1)
+            bytes.append(littleEndian: UInt16(0x0101))
+            bytes.append(littleEndian: UInt32(12 + socketSize))
+            bytes.append(littleEndian: kind)
+            bytes.append(littleEndian: nonce)
+            bytes.append(littleEndian: UInt32(socketSize))
+            socket.write(to: &bytes)
         }
     }
 }

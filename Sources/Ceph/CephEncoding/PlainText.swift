@@ -1,3 +1,5 @@
+import ByteText
+
 /// A value with an ASCII description that is printed very often, and so is appended to the output as bytes
 /// without an intermediate string.
 public protocol PlainText: CustomStringConvertible {
@@ -17,26 +19,20 @@ extension PlainText {
 extension [UInt8] {
     /// Appends a number in decimal digits: at least `width` of them, up to 20.
     public mutating func append(decimal number: some UnsignedInteger & FixedWidthInteger, width: Int = 1) {
-        withUnsafeTemporaryAllocation(of: UInt8.self, capacity: 20) { digits in
-            var rest = UInt64(truncatingIfNeeded: number)
-            var place = 20
-            while rest > 0 || place > 0 && 20 - place < width {
-                place -= 1
-                digits[place] = UInt8(ascii: "0") + UInt8(truncatingIfNeeded: rest % 10)
+        var rest = UInt64(truncatingIfNeeded: number)
+        append(addingCapacity: 20) { digits in
+            while rest > 0 || digits.count < Swift.min(width, 20) {
+                digits.append(UInt8(ascii: "0") + UInt8(truncatingIfNeeded: rest % 10))
                 rest /= 10
             }
-            append(contentsOf: UnsafeBufferPointer(rebasing: digits[place...]))
+            // The division gave the last digit first.
+            for index in 0..<digits.count / 2 { digits.swapAt(index, digits.count - 1 - index) }
         }
     }
 
     /// Appends the bytes that a string has on disk and on the wire.
     public mutating func append(text: String) {
-        var text = text
-        let isPlain = text.withUTF8 { utf8 in
-            guard String.isPlain(utf8) else { return false }
-            append(contentsOf: utf8)
-            return true
-        }
-        if !isPlain { append(contentsOf: text.cephBytes) }
+        let utf8 = text.utf8Span
+        if utf8.isPlain { append(copying: utf8.span) } else { append(contentsOf: text.cephBytes) }
     }
 }

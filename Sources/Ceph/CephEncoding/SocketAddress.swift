@@ -1,3 +1,4 @@
+import ByteText
 import NIOCore
 
 #if canImport(Glibc)
@@ -41,27 +42,46 @@ public struct SocketAddress: Hashable, Sendable {
     }
 
     /// Creates an address from the raw bytes after the family, copying a word at a time.
-    init?(family: UInt16, raw bytes: UnsafeRawBufferPointer) {
+    @inline(__always)
+    init?(family: UInt16, raw bytes: Span<UInt8>) {
         guard bytes.count <= Self.capacity else { return nil }
         self.family = family
         length = UInt8(bytes.count)
-        var words: (UInt64, UInt64, UInt64, UInt64) = (0, 0, 0, 0)
-        withUnsafeMutableBytes(of: &words) { $0.copyMemory(from: bytes) }
-        word0 = UInt64(littleEndian: words.0)
-        word1 = UInt64(littleEndian: words.1)
-        word2 = UInt64(littleEndian: words.2)
-        word3 = UInt16(truncatingIfNeeded: UInt64(littleEndian: words.3))
+        word0 = Self.word(of: bytes, at: 0)
+        word1 = Self.word(of: bytes, at: 8)
+        word2 = Self.word(of: bytes, at: 16)
+        word3 = UInt16(truncatingIfNeeded: Self.word(of: bytes, at: 24))
+    }
+
+    /// The little-endian word at `offset`, with zeros for any bytes beyond the end.
+    @inline(__always)
+    private static func word(of bytes: Span<UInt8>, at offset: Int) -> UInt64 {
+        let available = bytes.count - offset
+        if available >= 8 { return bytes.littleEndian(at: offset) }
+        if available <= 0 { return 0 }
+        if bytes.count >= 8 {
+            return bytes.littleEndian(at: bytes.count - 8, as: UInt64.self) &>> UInt64(64 - 8 * available)
+        }
+        var word: UInt64 = 0
+        for index in 0..<available { word |= UInt64(bytes[offset + index]) &<< UInt64(8 * index) }
+        return word
     }
 
     /// The size of the encoded address, without its length field.
     var wireSize: Int { hasFamily ? Int(length) + 2 : 0 }
 
-    /// Runs `body` on the bytes after the family.
-    func withRawBytes<R>(_ body: (UnsafeRawBufferPointer) -> R) -> R {
-        let words = (
-            word0.littleEndian, word1.littleEndian, word2.littleEndian, UInt64(word3).littleEndian
-        )
-        return withUnsafeBytes(of: words) { body(UnsafeRawBufferPointer(rebasing: $0.prefix(Int(length)))) }
+    /// The most bytes that ``write(to:)`` needs.
+    static let largestWireSize = 2 + capacity
+
+    /// Writes the ``wireSize`` bytes of the family and the rest. `output` needs ``largestWireSize`` free bytes.
+    @inline(__always)
+    func write(to output: inout OutputRawSpan) {
+        output.append(littleEndian: family)
+        output.append(littleEndian: word0)
+        output.append(littleEndian: word1)
+        output.append(littleEndian: word2)
+        output.append(littleEndian: word3)
+        output.removeLast(Self.largestWireSize - wireSize)
     }
 
     public static func ipv4(_ a: UInt8, _ b: UInt8, _ c: UInt8, _ d: UInt8, port: UInt16) -> SocketAddress {
@@ -134,14 +154,14 @@ extension SocketAddress: CephCodable {
                 "expected a socket address of 2 to \(Self.capacity + 2) bytes, found \(total)")
         }
         let family = try decoder.decode("family", as: UInt16.self)
-        self = try decoder.withBytes(total - 2) { SocketAddress(family: family, raw: $0) } ?? SocketAddress()
+        self = try decoder.withSpan(total - 2) { SocketAddress(family: family, raw: $0) } ?? SocketAddress()
     }
 
     public func encode(into encoder: inout CephEncoder) {
-        guard hasFamily else { return encoder.integer(UInt32(0)) }
-        encoder.integer(UInt32(length) + 2)
-        encoder.integer(family)
-        withRawBytes { _ = encoder.buffer.writeBytes($0) }
+        encoder.buffer.append(upTo: 4 + Self.largestWireSize) { bytes in
+            bytes.append(littleEndian: UInt32(wireSize))
+            write(to: &bytes)
+        }
     }
 
     /// Reads a `sockaddr_storage` with its family in network order.
@@ -149,7 +169,7 @@ extension SocketAddress: CephCodable {
         let family = try decoder.integer(UInt16.self).byteSwapped
         let size = family == Self.ipv4 ? 14 : Self.capacity
         self =
-            try decoder.withBytes(126) { SocketAddress(family: family, bytes: $0.prefix(size)) }
+            try decoder.withSpan(126) { SocketAddress(family: family, raw: $0.extracting(first: size)) }
             ?? SocketAddress()
     }
 
@@ -183,10 +203,9 @@ extension SocketAddress: PlainText {
         guard family == Self.ipv4 || family == Self.ipv6 else { return "" }
         if family == Self.ipv4 { return "\(self[2]).\(self[3]).\(self[4]).\(self[5])" }
         var text = [CChar](repeating: 0, count: 64)
-        guard inet_ntop(Int32(family), host, &text, socklen_t(text.count)) != nil else { return "" }
-        let name = text.withUnsafeBytes {
-            String(cephBytes: UnsafeRawBufferPointer(rebasing: $0.prefix { $0 != 0 }))
-        }
+        // Sound: `host` has the 16 bytes of an IPv6 address, and the size of the output is passed along.
+        guard unsafe inet_ntop(Int32(family), host, &text, socklen_t(text.count)) != nil else { return "" }
+        let name = String(decoding: text.prefix { $0 != 0 }.lazy.map(UInt8.init(bitPattern:)), as: UTF8.self)
         return family == Self.ipv6 ? "[\(name)]" : name
     }
 

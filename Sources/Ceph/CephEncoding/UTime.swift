@@ -44,19 +44,27 @@ extension UTime: PlainText {
         if !isSpan { text.append(text: "+0000") }
     }
 
-    private func writeDate(to text: inout [UInt8]) {
+    /// The calendar date in UTC. Sound: `gmtime_r` fills a local value, of which only the numbers are read.
+    private var date: (year: Int32, month: Int32, day: Int32, hour: Int32, minute: Int32, second: Int32) {
         var time = time_t(seconds)
-        var date = tm()
-        gmtime_r(&time, &date)
-        text.append(decimal: UInt(date.tm_year + 1900), width: 4)
+        var date = unsafe tm()
+        unsafe gmtime_r(&time, &date)
+        return unsafe (
+            date.tm_year + 1900, date.tm_mon + 1, date.tm_mday, date.tm_hour, date.tm_min, date.tm_sec
+        )
+    }
+
+    private func writeDate(to text: inout [UInt8]) {
+        let date = date
+        text.append(decimal: UInt(date.year), width: 4)
         func put(_ mark: Unicode.Scalar, _ number: Int32) {
             text.append(UInt8(ascii: mark))
             text.append(decimal: UInt32(number), width: 2)
         }
-        put("-", date.tm_mon + 1)
-        put("-", date.tm_mday)
-        put("T", date.tm_hour)
-        put(":", date.tm_min)
-        put(":", date.tm_sec)
+        put("-", date.month)
+        put("-", date.day)
+        put("T", date.hour)
+        put(":", date.minute)
+        put(":", date.second)
     }
 }

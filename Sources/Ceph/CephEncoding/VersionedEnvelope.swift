@@ -111,7 +111,6 @@ extension CephEncoder {
         let place = buffer.writerIndex
         integer(UInt32(0))
         body(&self)
-        let length = UInt32(buffer.writerIndex - place - 4).littleEndian
-        buffer.withVeryUnsafeMutableBytes { $0.storeBytes(of: length, toByteOffset: place, as: UInt32.self) }
+        buffer.overwrite(littleEndian: UInt32(buffer.writerIndex - place - 4), at: place)
     }
 }

@@ -14,8 +14,9 @@ extension ConnectionHandler {
     func readEarlyBanner() -> ByteBuffer? {
         guard let descriptor else { return nil }
         var bytes = ByteBuffer()
-        bytes.writeWithUnsafeMutableBytes(minimumWritableBytes: Self.bannerSize) {
-            max(recv(descriptor, $0.baseAddress, Self.bannerSize, Int32(MSG_DONTWAIT)), 0)
+        // Sound: `recv` writes at most the reserved size, and returns how much it wrote.
+        unsafe bytes.writeWithUnsafeMutableBytes(minimumWritableBytes: Self.bannerSize) {
+            unsafe max(recv(descriptor, $0.baseAddress, Self.bannerSize, Int32(MSG_DONTWAIT)), 0)
         }
         return bytes.readableBytes > 0 ? bytes : nil
     }
@@ -31,9 +32,7 @@ extension ConnectionHandler {
         // NIO's channel gets only the bytes that the kernel does not accept at once.
         // A direct write must not overtake pending writes. A closed socket's descriptor may have been reused.
         if unfinishedWrites == 0, let descriptor, context.channel.isActive {
-            let sent = bytes.withUnsafeReadableBytes {
-                send(descriptor, $0.baseAddress, $0.count, Int32(MSG_DONTWAIT | MSG_NOSIGNAL))
-            }
+            let sent = Self.sendWithoutWaiting(bytes, to: descriptor)
             if sent == bytes.readableBytes { return wire.reuse(output: &bytes, upTo: retainedCapacity) }
             bytes.moveReaderIndex(forwardBy: max(sent, 0))
         }
@@ -41,5 +40,12 @@ extension ConnectionHandler {
         let written = context.eventLoop.makePromise(of: Void.self)
         written.futureResult.assumeIsolated().whenComplete { _ in self.unfinishedWrites -= 1 }
         context.writeAndFlush(wrapOutboundOut(bytes), promise: written)
+    }
+
+    /// Sound: `send` reads only the buffer's readable bytes.
+    private static func sendWithoutWaiting(_ bytes: ByteBuffer, to descriptor: CInt) -> Int {
+        unsafe bytes.withUnsafeReadableBytes {
+            unsafe send(descriptor, $0.baseAddress, $0.count, Int32(MSG_DONTWAIT | MSG_NOSIGNAL))
+        }
     }
 }

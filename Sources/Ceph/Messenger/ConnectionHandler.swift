@@ -307,7 +307,7 @@ final class ConnectionHandler: ChannelInboundHandler {
     private func scheduleAcknowledgement() {
         guard !isAcknowledgementDue, !isDetached, isLossless, connection.owesAcknowledgement else { return }
         isAcknowledgementDue = true
-        let delay = messenger.configuration.acknowledgementDelay
+        let delay = messenger.acknowledgementDelay
         _ = context?.eventLoop.assumeIsolated().scheduleTask(in: delay) { [link] in
             link.handler?.isAcknowledgementDue = false
             link.handler?.flush()

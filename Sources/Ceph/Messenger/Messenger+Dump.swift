@@ -134,7 +134,10 @@ private struct TCPInformation {
     init?(_ descriptor: CInt) {
         var values = tcp_info()
         var size = socklen_t(MemoryLayout<tcp_info>.size)
-        guard getsockopt(descriptor, CInt(IPPROTO_TCP), TCP_INFO, &values, &size) == 0 else { return nil }
+        // Sound: the kernel writes at most `size` bytes.
+        guard unsafe getsockopt(descriptor, CInt(IPPROTO_TCP), TCP_INFO, &values, &size) == 0 else {
+            return nil
+        }
         self.values = values
     }
 

@@ -12,6 +12,8 @@ import SystemSupport
 /// of `group`; calls may come from any thread.
 package final class Messenger: Sendable {
     package let configuration: MessengerConfiguration
+    /// Read for each message. Reading it from ``configuration`` would copy that whole struct.
+    let acknowledgementDelay: TimeAmount
     let dispatcher: any Dispatcher
     let group: any EventLoopGroup
     /// The event loops for unauthenticated peers; nil if they share the loops of `group`.
@@ -78,6 +80,7 @@ package final class Messenger: Sendable {
         self.group = group
         self.unauthenticatedGroup = unauthenticatedGroup
         self.configuration = configuration
+        acknowledgementDelay = configuration.acknowledgementDelay
         self.dispatcher = dispatcher
         let all = Array(group.makeIterator()) + (unauthenticatedGroup.map { Array($0.makeIterator()) } ?? [])
         loops = all.enumerated().map { number, loop in (loop, LoopCounters(of: loop, number: number)) }

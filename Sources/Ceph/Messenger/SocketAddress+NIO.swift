@@ -22,7 +22,10 @@ extension NIOCore.SocketAddress {
         // This runs for every accepted socket, so IPv4 avoids the conversion to text and back.
         if case .v4(let own) = self {
             let port = UInt16(bigEndian: own.address.sin_port)
-            return withUnsafeBytes(of: own.address.sin_addr) { .ipv4($0[0], $0[1], $0[2], $0[3], port: port) }
+            let host = UInt32(bigEndian: own.address.sin_addr.s_addr)
+            return .ipv4(
+                UInt8(host >> 24), UInt8(host >> 16 & 0xff), UInt8(host >> 8 & 0xff), UInt8(host & 0xff),
+                port: port)
         }
         guard let ip = ipAddress, let port = port.flatMap(UInt16.init(exactly:)) else { return nil }
         let text = ip.contains(":") ? "[\(ip.prefix { $0 != "%" })]:\(port)" : "\(ip):\(port)"

@@ -1,14 +1,16 @@
 import NIOCore
 
 /// A connection's socket, usable from any thread.
-final class Transport: Sendable {
+///
+/// - Note: `@unchecked`: the handler is used only on its event loop. All other properties are `Sendable` constants.
+final class Transport: @unchecked Sendable {
     let id: UInt64
     let channel: any Channel
     /// The socket's file descriptor, for `getsockopt` calls.
     let descriptor: CInt?
     private let loop: any EventLoop
     /// Used on `loop` only.
-    nonisolated(unsafe) private let handler: ConnectionHandler
+    private let handler: ConnectionHandler
 
     init(_ handler: ConnectionHandler, on channel: any Channel) {
         id = handler.id

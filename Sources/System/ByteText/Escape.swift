@@ -131,14 +131,13 @@ package enum Escape {
 
     /// Calls `body` with each scalar and its bytes. The scalar is nil for a byte that is not valid UTF-8.
     private static func forEachScalar(of text: String, _ body: (Unicode.Scalar?, [UInt8]) -> Void) {
-        text.cephBytes.withUnsafeBytes { bytes in
-            var index = 0
-            while index < bytes.count {
-                let length = bytes.scalarLength(at: index)
-                let piece = Array(bytes[index..<index + max(length, 1)])
-                body(length == 0 ? nil : String(decoding: piece, as: UTF8.self).unicodeScalars.first, piece)
-                index += piece.count
-            }
+        let bytes = text.cephBytes
+        var index = 0
+        while index < bytes.count {
+            let length = bytes.span.scalarLength(at: index)
+            let piece = Array(bytes[index..<index + max(length, 1)])
+            body(length == 0 ? nil : String(decoding: piece, as: UTF8.self).unicodeScalars.first, piece)
+            index += piece.count
         }
     }
 

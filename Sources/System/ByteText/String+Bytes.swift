@@ -14,25 +14,18 @@ extension String {
     /// Ordinary text in any script is kept. Invalid UTF-8, text that is not in Unicode's composed form (NFC),
     /// and marks that would combine with an ASCII character are escaped as private-use scalars. Print
     /// ``cephBytes`` to get the original.
-    public init(cephBytes bytes: UnsafeRawBufferPointer) {
-        // Most strings are ASCII and need no validation.
-        if bytes.isASCII {
-            self = bytes.isEmpty ? "" : String(decoding: bytes, as: UTF8.self)
+    public init(cephBytes bytes: Span<UInt8>) {
+        // Most strings are ASCII. The validation notices that, so they are scanned only once.
+        if let text = try? UTF8Span(validating: bytes), text.isKnownASCII {
+            self.init(copying: text)
         } else {
             self = String.escaping(bytes)
         }
     }
 
-    /// Creates a string from bytes, as `init(cephBytes:)` does from a buffer pointer.
+    /// Creates a string from an array of bytes, as `init(cephBytes:)` does from a span.
     public init(cephBytes bytes: [UInt8]) {
-        self = bytes.withUnsafeBytes { String(cephBytes: $0) }
-    }
-
-    /// Creates a string from the bytes of a C string.
-    package init(cephCString pointer: UnsafePointer<CChar>) {
-        var count = 0
-        while pointer[count] != 0 { count += 1 }
-        self.init(cephBytes: UnsafeRawBufferPointer(start: pointer, count: count))
+        self.init(cephBytes: bytes.span)
     }
 
     /// Converts text that did not come from `String(cephBytes:)`, such as a library caller's, for comparison.
@@ -42,7 +35,7 @@ extension String {
 
     /// Decides for each run of non-ASCII scalars separately, so that splitting or joining at ASCII
     /// characters gives the same string as converting the resulting bytes.
-    private static func escaping(_ bytes: UnsafeRawBufferPointer) -> String {
+    private static func escaping(_ bytes: Span<UInt8>) -> String {
         // Build the UTF-8 first and convert it once; appending scalars to a string copies it each time.
         var text: [UInt8] = []
         text.reserveCapacity(bytes.count + bytes.count / 4)
@@ -52,21 +45,25 @@ extension String {
             while end < bytes.count, case let length = bytes.scalarLength(at: end), length > 1 {
                 end += length
             }
-            let run = bytes[start..<Swift.max(end, start + 1)]
+            let run = bytes.extracting(start..<Swift.max(end, start + 1))
             if bytes[start] < 0x80 || end > start && behavesAsBytes(run) {
-                text.append(contentsOf: run)
+                text.append(copying: run)
             } else {
                 // These four bytes are the UTF-8 of the scalar `escapeBase + byte`.
-                for byte in run { text += [0xF4, 0x8F, 0xBC | byte >> 6, 0x80 | byte & 0x3F] }
+                for index in run.indices {
+                    let byte = run[index]
+                    text += [0xF4, 0x8F, 0xBC | byte >> 6, 0x80 | byte & 0x3F]
+                }
             }
-            start = run.endIndex
+            start += run.count
         }
         return String(decoding: text, as: UTF8.self)
     }
 
     /// Whether a run of scalars is in composed form, and joins no ASCII character on either side.
-    private static func behavesAsBytes(_ run: Slice<UnsafeRawBufferPointer>) -> Bool {
-        let text = String(decoding: run, as: UTF8.self)
+    private static func behavesAsBytes(_ run: Span<UInt8>) -> Bool {
+        guard let valid = try? UTF8Span(validating: run) else { return false }
+        let text = String(copying: valid)
         // Normalizing takes quadratic time in a sequence of marks. No real text has over 30 (UAX #15).
         var marks = 0
         for properties in text.unicodeScalars.lazy.map(\.properties) {
@@ -75,18 +72,13 @@ extension String {
         }
         let framed = "a\(text)a"
         // Only Foundation, whose tables the programs do not link, has a public API for normalization.
-        return framed.first == "a" && framed.last == "a" && text._nfcCodeUnits.elementsEqual(run)
-    }
-
-    /// Whether a string's UTF-8 certainly contains no escaped bytes, and so can be encoded as it is.
-    package static func isPlain(_ utf8: UnsafeBufferPointer<UInt8>) -> Bool {
-        UnsafeRawBufferPointer(utf8).isASCII || !utf8.contains(0xF4)
+        return framed.first == "a" && framed.last == "a" && text._nfcCodeUnits.elementsEqual(text.utf8)
     }
 
     /// The bytes that this string has on disk and on the wire.
     public var cephBytes: [UInt8] {
-        var text = self
-        if let plain = text.withUTF8({ String.isPlain($0) ? Array($0) : nil }) { return plain }
+        let text = utf8Span
+        if text.isPlain { return Array(copying: text.span) }
         var bytes: [UInt8] = []
         for scalar in unicodeScalars {
             if scalar.value >= escapeBase, scalar.value <= escapeBase + 0xFF {
@@ -100,8 +92,8 @@ extension String {
 
     /// The number of bytes in ``cephBytes``.
     public var cephByteCount: Int {
-        var text = self
-        return text.withUTF8 { String.isPlain($0) ? $0.count : nil } ?? cephBytes.count
+        let text = utf8Span
+        return text.isPlain ? text.count : cephBytes.count
     }
 
     /// The bytes with a terminating zero, for a C function.
@@ -115,6 +107,13 @@ extension String {
 
     /// The lines of the text, which end at each LF, also after a CR. Empty lines are omitted.
     package var byteLines: [String] { cephBytes.split(separator: 0x0a).map { String(cephBytes: Array($0)) } }
+}
+
+extension UTF8Span {
+    /// Whether the text certainly contains no escaped bytes, and so can be encoded as it is. A string records
+    /// whether it is ASCII, so most are not scanned.
+    @inlinable
+    package var isPlain: Bool { isKnownASCII || !span.contains(byte: 0xF4) }
 }
 
 extension Character {

@@ -1,18 +1,4 @@
-extension UnsafeRawBufferPointer {
-    /// Whether all bytes are ASCII. Checks eight bytes at a time.
-    var isASCII: Bool {
-        var (bits, index) = (UInt64(0), 0)
-        while index &+ 8 <= count {
-            bits |= loadUnaligned(fromByteOffset: index, as: UInt64.self)
-            index &+= 8
-        }
-        while index < count {
-            bits |= UInt64(self[index])
-            index &+= 1
-        }
-        return bits & 0x8080_8080_8080_8080 == 0
-    }
-
+extension Span<UInt8> {
     /// Returns the length of the scalar at `index`, or 0 if the byte there does not start valid UTF-8.
     func scalarLength(at index: Int) -> Int {
         let first = self[index]
@@ -33,7 +19,7 @@ extension UnsafeRawBufferPointer {
         default: return 0
         }
         guard index + length <= count, second.contains(self[index + 1]),
-            self[(index + 2)..<(index + length)].allSatisfy({ $0 & 0xC0 == 0x80 })
+            ((index + 2)..<(index + length)).allSatisfy({ self[$0] & 0xC0 == 0x80 })
         else { return 0 }
         // A scalar in the escape range must itself be escaped.
         let isReserved = first == 0xF4 && self[index + 1] == 0x8F && self[index + 2] >= 0xBC

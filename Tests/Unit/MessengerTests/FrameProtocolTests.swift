@@ -313,26 +313,19 @@ import Testing
                 == "an encrypted block lacks its authentication tag")
     }
 
-    @Test(arguments: [(20, 4, true), (20, 3, false), (15, 4, false)])
-    func `decryption needs a tag, and space for the plaintext`(sealedSize: Int, space: Int, isOpened: Bool)
-        throws
-    {
+    @Test(arguments: [(20, true), (19, false), (15, false)])
+    func `decryption yields no plaintext without the complete tag`(sealedSize: Int, isOpened: Bool) throws {
         let key = [UInt8](repeating: 0, count: 40)
         var sealed = ByteBuffer(string: "text")
         var sender = try FrameCipher.pair(secret: key, isServer: false).send
         try sender.seal(from: 0, in: &sealed)
         let context = try GCMContext(key: key[..<16], isSealing: false)
-        var plain = [UInt8](repeating: 0, count: 16)
-        let result = sealed.withUnsafeReadableBytes { input in
-            plain.withUnsafeMutableBytes { output in
-                context.open(
-                    UnsafeRawBufferPointer(rebasing: input[..<sealedSize]),
-                    into: UnsafeMutableRawBufferPointer(rebasing: output[..<space]),
-                    GCMContext.Nonce(fixed: 0, counter: 0))
-            }
-        }
+        var plain = ByteBuffer()
+        let nonce = GCMContext.Nonce(fixed: 0, counter: 0)
+        let result = context.open(
+            sealed.readableBytesUInt8Span.extracting(first: sealedSize), appendingTo: &plain, nonce)
         #expect(result == isOpened)
-        #expect(plain.starts(with: "text".utf8) == isOpened)
+        #expect(plain == ByteBuffer(string: isOpened ? "text" : ""))
     }
 
     @Test(arguments: [(32768, "not valid"), (32769, "claims to be")] as [(UInt32, String)])

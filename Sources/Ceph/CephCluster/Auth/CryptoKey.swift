@@ -81,7 +81,7 @@ extension CryptoKey: CephRecord {
         kind = Kind(rawValue: try decoder.decode("type"))
         created = try decoder.decode("created")
         let length = Int(try decoder.decode("length", as: UInt16.self))
-        secret = try decoder.field("secret") { try $0.withBytes(length) { Array($0) } }
+        secret = try decoder.field("secret") { try $0.withSpan(length) { Array(copying: $0) } }
     }
 
     public func encode(into encoder: inout CephEncoder) {

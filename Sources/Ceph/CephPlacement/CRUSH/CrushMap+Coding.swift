@@ -69,7 +69,7 @@ extension CrushMap: CephCodable {
             let key = try decoder.integer(Int32.self)
             var length = try decoder.integer(UInt32.self)
             if length == 0 { length = try decoder.integer() }
-            pairs.append((key, try decoder.withBytes(Int(length)) { String(cephBytes: $0) }))
+            pairs.append((key, try decoder.withSpan(Int(length)) { String(cephBytes: $0) }))
         }
         return CephMap(inAnyOrder: pairs)
     }

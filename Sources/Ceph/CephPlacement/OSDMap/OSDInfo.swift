@@ -32,12 +32,9 @@ extension OSDInfo: CephRecord {
         lostAt = try decoder.integer()
     }
 
-    /// Reads ``encodedSize`` bytes at `offset`. The caller must check the bounds.
-    init(raw bytes: UnsafeRawBufferPointer, at offset: Int) {
-        func field(_ number: Int) -> UInt32 {
-            UInt32(
-                littleEndian: bytes.loadUnaligned(fromByteOffset: offset + 1 + 4 * number, as: UInt32.self))
-        }
+    /// Reads ``encodedSize`` bytes at `offset`. The caller must check the length.
+    init(raw bytes: Span<UInt8>, at offset: Int) {
+        func field(_ number: Int) -> UInt32 { bytes.littleEndian(at: offset + 1 + 4 * number) }
         lastCleanBegin = field(0)
         lastCleanEnd = field(1)
         upFrom = field(2)

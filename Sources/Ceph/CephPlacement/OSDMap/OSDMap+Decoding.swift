@@ -171,7 +171,7 @@ extension CephDecoder {
     /// Decodes an array of ``OSDInfo``, whose elements have a fixed size.
     mutating func osdInfos() throws -> [OSDInfo] {
         let count = try count(minimumSize: OSDInfo.encodedSize)
-        return try withBytes(count * OSDInfo.encodedSize) { bytes in
+        return try withSpan(count * OSDInfo.encodedSize) { bytes in
             (0..<count).map { OSDInfo(raw: bytes, at: $0 * OSDInfo.encodedSize) }
         }
     }

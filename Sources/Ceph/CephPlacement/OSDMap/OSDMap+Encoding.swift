@@ -169,10 +169,9 @@ extension CephEncoder {
         }
         // The checksum covers the envelope's length field, so it is computed last.
         let origin = buffer.readerIndex
-        let crc = buffer.withUnsafeReadableBytes { bytes in
-            let head = UnsafeRawBufferPointer(rebasing: bytes[(start - origin)..<(place - origin)])
-            let tail = UnsafeRawBufferPointer(rebasing: bytes[(place - origin + 4)...])
-            return CRC32C.checksum(tail, seed: CRC32C.checksum(head, seed: .max))
+        let crc = buffer.withReadableSpan { bytes in
+            let head = CRC32C.checksum(bytes.extracting((start - origin)..<(place - origin)), seed: .max)
+            return CRC32C.checksum(bytes.extracting(droppingFirst: place - origin + 4), seed: head)
         }
         buffer.setInteger(crc, at: place, endianness: .little)
         return crc

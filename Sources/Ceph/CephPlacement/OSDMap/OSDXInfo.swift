@@ -25,7 +25,7 @@ extension OSDXInfo: CephRecord, TailKeeping {
     public static let cephTypeName = "osd_xinfo_t"
 
     public init(from decoder: inout CephDecoder) throws {
-        if let info = decoder.withUpcoming(Self.currentSize, OSDXInfo.current) {
+        if let info = decoder.withUpcomingSpan(Self.currentSize, OSDXInfo.current) {
             self = info
         } else {
             self = try decoder.versioned(upTo: 4, OSDXInfo.init(bodyFrom:_:))
@@ -36,10 +36,8 @@ extension OSDXInfo: CephRecord, TailKeeping {
     private static let currentSize = 46
 
     /// A fast path that decodes version 4 in one piece; nil for any other version.
-    private static func current(_ bytes: UnsafeRawBufferPointer) -> (value: OSDXInfo, size: Int)? {
-        func word(_ at: Int) -> UInt32 {
-            UInt32(littleEndian: bytes.loadUnaligned(fromByteOffset: at, as: UInt32.self))
-        }
+    private static func current(_ bytes: Span<UInt8>) -> (value: OSDXInfo, size: Int)? {
+        func word(_ at: Int) -> UInt32 { bytes.littleEndian(at: at) }
         guard bytes.count == currentSize, bytes[0] == 4, bytes[1] == 1, word(2) == currentSize - 6 else {
             return nil
         }

@@ -10,8 +10,8 @@ extension MonHost {
         guard let name = parts.first else { return [] }
         let domain = parts.count > 1 ? ".\(parts[1])" : ""
         var answer = [UInt8](repeating: 0, count: 64 << 10)
-        // Class IN, type SRV.
-        let length = res_search("_\(name)._tcp\(domain)", 1, 33, &answer, Int32(answer.count))
+        // Class IN, type SRV. Sound: the resolver is given the size of the array.
+        let length = unsafe res_search("_\(name)._tcp\(domain)", 1, 33, &answer, Int32(answer.count))
         guard length > 0 else { return [] }
         return ServiceRecords(answer.prefix(Int(length))).sorted.compactMap { record in
             let found = (try? resolve("\(record.host):\(record.port)", forNewCluster: isNew)) ?? []

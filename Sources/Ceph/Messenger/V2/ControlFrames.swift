@@ -154,7 +154,7 @@ struct AuthSignatureFrame: ControlPayload, Hashable {
 
     init(signature: [UInt8]) { self.signature = signature }
     init(from decoder: inout CephDecoder) throws {
-        signature = try decoder.field("signature") { try $0.withBytes(Self.size) { Array($0) } }
+        signature = try decoder.field("signature") { try $0.withSpan(Self.size) { Array(copying: $0) } }
     }
     func encode(into encoder: inout CephEncoder) { encoder.raw(signature) }
 }

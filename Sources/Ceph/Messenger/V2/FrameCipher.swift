@@ -60,15 +60,13 @@ struct FrameCipher: Sendable {
         throws(WireError)
     {
         let nonce = try nextNonce()
-        let size = output.writerIndex - start
-        var tag = GCMContext.Tag.zero
-        let isSealed = output.withUnsafeMutableReadableBytes { all in
-            let bytes = UnsafeMutableRawBufferPointer(rebasing: all.suffix(size))
-            return head?.withUnsafeReadableBytes { context.seal(bytes, head: $0, nonce, tag: &tag) }
-                ?? context.seal(bytes, head: UnsafeRawBufferPointer(start: nil, count: 0), nonce, tag: &tag)
+        guard let tag = context.seal(last: output.writerIndex - start, of: &output, head: head, nonce) else {
+            throw WireError("cannot encrypt a frame")
         }
-        guard isSealed else { throw WireError("cannot encrypt a frame") }
-        withUnsafeBytes(of: tag) { output.append($0) }
+        output.append(upTo: Self.tagSize) { bytes in
+            bytes.append(littleEndian: UInt64(littleEndian: tag[0]))
+            bytes.append(littleEndian: UInt64(littleEndian: tag[1]))
+        }
     }
 
     /// Decrypts `sealed`, which ends with its tag.
@@ -82,14 +80,7 @@ struct FrameCipher: Sendable {
         let nonce = try nextNonce()
         let size = sealed.readableBytes - Self.tagSize
         guard size >= 0 else { throw WireError("an encrypted block lacks its authentication tag") }
-        let isGenuine = sealed.withUnsafeReadableBytes { sealed in
-            var isGenuine = false
-            plain.writeWithUnsafeMutableBytes(minimumWritableBytes: size) { room in
-                isGenuine = context.open(sealed, into: room, nonce)
-                return isGenuine ? size : 0
-            }
-            return isGenuine
-        }
+        let isGenuine = sealed.withReadableSpan { context.open($0, appendingTo: &plain, nonce) }
         guard isGenuine else { throw WireError("an encrypted frame failed its integrity check") }
     }
 }

@@ -1,3 +1,4 @@
+import ByteText
 import CephEncoding
 import NIOCore
 
@@ -5,6 +6,8 @@ import NIOCore
 /// flags u8 (1 for compressed segments), a reserved byte, and the crc (seed 0) of all that.
 struct FramePreamble: Hashable, Sendable {
     static let size = 32
+    /// The number of bytes that the crc covers.
+    private static let checkedSize = 28
     /// The number of bytes of the first segment that are encrypted together with the preamble.
     static let inlineSize = 48
     /// The alignment of a segment's memory. It is part of the format, but not used here.
@@ -29,50 +32,45 @@ struct FramePreamble: Hashable, Sendable {
     }
 
     func write(into buffer: inout ByteBuffer) {
-        buffer.writeWithUnsafeMutableBytes(minimumWritableBytes: Self.size) { bytes in
-            bytes.storeBytes(of: tag.rawValue, as: UInt8.self)
-            bytes.storeBytes(of: UInt8(segmentCount), toByteOffset: 1, as: UInt8.self)
+        buffer.append(upTo: Self.checkedSize) { bytes in
+            bytes.append(tag.rawValue)
+            bytes.append(UInt8(segmentCount))
             for index in 0..<4 {
-                let isUsed = index < segmentCount
-                let alignment = isUsed ? Self.alignments[index] : 0
-                bytes.storeBytes(
-                    of: lengths[index].littleEndian, toByteOffset: 2 + 6 * index, as: UInt32.self)
-                bytes.storeBytes(of: alignment.littleEndian, toByteOffset: 6 + 6 * index, as: UInt16.self)
+                bytes.append(littleEndian: lengths[index])
+                bytes.append(littleEndian: index < segmentCount ? Self.alignments[index] : 0)
             }
-            bytes.storeBytes(of: isCompressed ? 1 : 0, toByteOffset: 26, as: UInt8.self)
-            bytes.storeBytes(of: 0, toByteOffset: 27, as: UInt8.self)
-            let crc = CRC32C.checksum(UnsafeRawBufferPointer(rebasing: bytes[..<28]), seed: 0)
-            bytes.storeBytes(of: crc.littleEndian, toByteOffset: 28, as: UInt32.self)
-            return Self.size
+            bytes.append(isCompressed ? 1 : 0)
+            bytes.append(0)
         }
+        let crc = buffer.withReadableSpan { CRC32C.checksum($0.extracting(last: Self.checkedSize), seed: 0) }
+        buffer.append(littleEndian: crc)
     }
 
     /// Reads and checks the 32 bytes at the reader index, which moves past them.
     init(from buffer: inout ByteBuffer) throws(WireError) {
         guard buffer.readableBytes >= Self.size else { throw WireError("a truncated preamble") }
-        let bytes = buffer.withUnsafeReadableBytes { $0.loadUnaligned(as: SIMD32<UInt8>.self) }
-        buffer.moveReaderIndex(forwardBy: Self.size)
-        func word<T: FixedWidthInteger & BitwiseCopyable>(_ at: Int, as type: T.Type = T.self) -> T {
-            T(littleEndian: withUnsafeBytes(of: bytes) { $0.loadUnaligned(fromByteOffset: at, as: T.self) })
+        defer { buffer.moveReaderIndex(forwardBy: Self.size) }
+        self = try buffer.withReadableSpan(Self.init(bytes:))
+    }
+
+    /// - Parameter bytes: at least ``size`` bytes.
+    private init(bytes: Span<UInt8>) throws(WireError) {
+        let crc = CRC32C.checksum(bytes.extracting(first: Self.checkedSize), seed: 0)
+        guard crc == bytes.littleEndian(at: Self.checkedSize, as: UInt32.self) else {
+            throw WireError("bad crc in a frame preamble")
         }
-        let crc = withUnsafeBytes(of: bytes) {
-            CRC32C.checksum(UnsafeRawBufferPointer(rebasing: $0[..<28]), seed: 0)
-        }
-        guard crc == word(28, as: UInt32.self) else { throw WireError("bad crc in a frame preamble") }
-        guard let tag = FrameTag(rawValue: word(0)) else {
-            throw WireError("unknown frame tag \(word(0, as: UInt8.self))")
-        }
-        let count = Int(word(1, as: UInt8.self))
+        guard let tag = FrameTag(rawValue: bytes[0]) else { throw WireError("unknown frame tag \(bytes[0])") }
+        let count = Int(bytes[1])
         guard (1...4).contains(count) else { throw WireError("invalid segment count \(count) in a frame") }
         var lengths = SIMD4<UInt32>()
-        for index in 0..<count { lengths[index] = word(2 + 6 * index) }
+        for index in 0..<count { lengths[index] = bytes.littleEndian(at: 2 + 6 * index) }
         guard count == 1 || lengths[count - 1] > 0 else {
             throw WireError("a frame whose last segment is empty")
         }
         self.tag = tag
         self.segmentCount = count
         self.lengths = lengths
-        isCompressed = word(26, as: UInt8.self) & 1 != 0
+        isCompressed = bytes[26] & 1 != 0
     }
 }
 

@@ -102,9 +102,8 @@ struct FrameWriter: Sendable {
         var start = output.writerIndex
         preamble.write(into: &output)
         let inline = min(frame.first.readableBytes, FramePreamble.inlineSize)
-        frame.first.withUnsafeReadableBytes {
-            output.append(
-                UnsafeRawBufferPointer(rebasing: $0[..<inline]), zeros: FramePreamble.inlineSize - inline)
+        frame.first.withReadableSpan {
+            output.append($0.extracting(first: inline), zeros: FramePreamble.inlineSize - inline)
         }
         try cipher?.seal(from: start, in: &output)
         if frame.first.readableBytes > inline {
@@ -122,7 +121,11 @@ struct FrameWriter: Sendable {
         output.writeRepeatingByte(0, count: FrameReader.padded(size) - size)
         Self.writePadded(frame.third, to: &output)
         Self.writePadded(frame.fourth, to: &output)
-        withUnsafeBytes(of: LateStatus.complete) { output.append($0, zeros: FrameCipher.blockSize - 1) }
+        // The late status is padded to one block.
+        output.append(upTo: FrameCipher.blockSize) { block in
+            block.append(littleEndian: UInt64(LateStatus.complete))
+            block.append(littleEndian: UInt64(0))
+        }
         try cipher?.seal(from: start, in: &output, head: frame.second)
     }
 

@@ -1,12 +1,14 @@
+import ByteText
 import COpenSSL
 import CephAuth
+import NIOCore
 
 /// An AES-128-GCM key that is ready for use, in one direction. Most frames are so small that the key schedule would
 /// cost more than the encryption.
 ///
 /// - Note: `@unchecked`: each operation changes the context. It belongs to one ``FrameCipher``, and that to one socket,
-///   whose event loop calls it.
-final class GCMContext: @unchecked Sendable {
+///   whose event loop calls it. `@safe`: the OpenSSL context is private, and lives as long as this object.
+@safe final class GCMContext: @unchecked Sendable {
     struct Nonce {
         private let bytes: (UInt32, UInt32, UInt32)
 
@@ -22,63 +24,82 @@ final class GCMContext: @unchecked Sendable {
 
     /// OpenSSL takes the sizes of its pieces as Int32.
     private static let pieceSize = 1 << 30
-    private nonisolated(unsafe) static let cipher = OpenSSL.cipher(named: "AES-128-GCM")
+    private nonisolated(unsafe) static let cipher = unsafe OpenSSL.cipher(named: "AES-128-GCM")
     private let context: OpaquePointer
 
+    /// Sound: OpenSSL reads the 16 bytes that the key was checked to have, and copies them.
     init(key: ArraySlice<UInt8>, isSealing: Bool) throws(WireError) {
-        guard let cipher = Self.cipher, key.count == 16, let context = EVP_CIPHER_CTX_new() else {
+        guard let cipher = unsafe Self.cipher, key.count == 16, let context = unsafe EVP_CIPHER_CTX_new()
+        else {
             throw WireError("cannot create an OpenSSL cipher context")
         }
-        self.context = context
-        let isSet = key.withUnsafeBufferPointer {
-            EVP_CipherInit_ex(context, cipher, nil, $0.baseAddress, nil, isSealing ? 1 : 0) == 1
+        unsafe self.context = unsafe context
+        let isSet = unsafe key.withUnsafeBufferPointer {
+            unsafe EVP_CipherInit_ex(context, cipher, nil, $0.baseAddress, nil, isSealing ? 1 : 0) == 1
         }
         guard isSet else { throw WireError("OpenSSL has no AES-128-GCM") }
     }
 
-    deinit { EVP_CIPHER_CTX_free(context) }
+    deinit { unsafe EVP_CIPHER_CTX_free(context) }
 
-    /// Encrypts `head` into the start of `bytes`, and the rest of `bytes` in place.
-    func seal(
-        _ bytes: UnsafeMutableRawBufferPointer, head: UnsafeRawBufferPointer, _ nonce: Nonce, tag: inout Tag
-    ) -> Bool {
-        let rest = UnsafeMutableRawBufferPointer(rebasing: bytes[head.count...])
-        guard start(nonce), update(head, into: bytes.baseAddress),
-            update(UnsafeRawBufferPointer(rest), into: rest.baseAddress), finish()
-        else { return false }
-        return EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_AEAD_GET_TAG, Int32(MemoryLayout<Tag>.size), &tag) == 1
+    /// Encrypts the last `size` readable bytes of `buffer` in place. The plaintext of the first of them is in `head`.
+    /// - Returns: the tag, or nil after a failure.
+    func seal(last size: Int, of buffer: inout ByteBuffer, head: ByteBuffer?, _ nonce: Nonce) -> Tag? {
+        let headSize = head?.readableBytes ?? 0
+        guard headSize <= size, size <= buffer.readableBytes, start(nonce) else { return nil }
+        // Sound: the guard keeps both slices within the readable bytes.
+        let isDone = unsafe buffer.withUnsafeMutableReadableBytes { all in
+            let whole = unsafe UnsafeMutableRawBufferPointer(rebasing: all.suffix(size))
+            let rest = unsafe UnsafeMutableRawBufferPointer(rebasing: all.suffix(size - headSize))
+            guard unsafe head?.withUnsafeReadableBytes({ unsafe update($0, into: whole) }) ?? true else {
+                return false
+            }
+            return unsafe update(UnsafeRawBufferPointer(rest), into: rest)
+        }
+        var tag = Tag.zero
+        return isDone && finish() && control(EVP_CTRL_AEAD_GET_TAG, &tag) ? tag : nil
     }
 
-    /// Decrypts `sealed`, which ends with its tag, into `plain`, which must be large enough. If the result is false,
-    /// the contents of `plain` must be discarded.
-    func open(
-        _ sealed: UnsafeRawBufferPointer, into plain: UnsafeMutableRawBufferPointer, _ nonce: Nonce
-    ) -> Bool {
+    /// Decrypts `sealed`, which ends with its tag. The plaintext is appended only if the tag is right.
+    func open(_ sealed: Span<UInt8>, appendingTo plain: inout ByteBuffer, _ nonce: Nonce) -> Bool {
         let size = sealed.count - MemoryLayout<Tag>.size
-        guard size >= 0, plain.count >= size else { return false }
-        var tag = sealed.loadUnaligned(fromByteOffset: size, as: Tag.self)
-        let isGenuine =
-            start(nonce) && update(UnsafeRawBufferPointer(rebasing: sealed[..<size]), into: plain.baseAddress)
-            && EVP_CIPHER_CTX_ctrl(context, EVP_CTRL_AEAD_SET_TAG, Int32(MemoryLayout<Tag>.size), &tag) == 1
-            && finish()
+        guard size >= 0 else { return false }
+        var tag = Tag(
+            sealed.littleEndian(at: size, as: UInt64.self).littleEndian,
+            sealed.littleEndian(at: size + 8, as: UInt64.self).littleEndian)
+        let text = sealed.extracting(first: size)
+        var isGenuine = false
+        // Sound: both pointers have their owners' bounds, and `update` initializes the bytes that are appended.
+        unsafe plain.writeWithUnsafeMutableBytes(minimumWritableBytes: size) { room in
+            guard start(nonce), unsafe text.withUnsafeBytes({ unsafe update($0, into: room) }) else {
+                return 0
+            }
+            isGenuine = control(EVP_CTRL_AEAD_SET_TAG, &tag) && finish()
+            return isGenuine ? size : 0
+        }
         // OpenSSL keeps an error queue per thread.
         if !isGenuine { ERR_clear_error() }
         return isGenuine
     }
 
+    /// Sound: a nonce has the 12 bytes that GCM reads.
     private func start(_ nonce: Nonce) -> Bool {
-        withUnsafeBytes(of: nonce) {
-            EVP_CipherInit_ex(context, nil, nil, nil, $0.bindMemory(to: UInt8.self).baseAddress, -1) == 1
+        unsafe withUnsafeBytes(of: nonce) {
+            unsafe EVP_CipherInit_ex(context, nil, nil, nil, $0.bindMemory(to: UInt8.self).baseAddress, -1)
+                == 1
         }
     }
 
-    private func update(_ input: UnsafeRawBufferPointer, into output: UnsafeMutableRawPointer?) -> Bool {
+    /// Sound: GCM writes as many bytes as it reads, and the output is checked to be that large.
+    private func update(_ input: UnsafeRawBufferPointer, into output: UnsafeMutableRawBufferPointer) -> Bool {
+        guard input.count <= output.count else { return false }
         var start = 0
         while start < input.count {
             let size = min(Self.pieceSize, input.count - start)
             var written: Int32 = 0
-            let isDone = EVP_CipherUpdate(
-                context, output?.advanced(by: start).assumingMemoryBound(to: UInt8.self), &written,
+            let isDone = unsafe EVP_CipherUpdate(
+                context, output.baseAddress?.advanced(by: start).assumingMemoryBound(to: UInt8.self),
+                &written,
                 input.baseAddress?.advanced(by: start).assumingMemoryBound(to: UInt8.self), Int32(size))
             guard isDone == 1, written == size else { return false }
             start += size
@@ -86,11 +107,16 @@ final class GCMContext: @unchecked Sendable {
         return true
     }
 
-    /// After decrypting: whether the tag is right.
+    /// Gets or sets the tag. Sound: OpenSSL is given the tag's size.
+    private func control(_ request: Int32, _ tag: inout Tag) -> Bool {
+        unsafe EVP_CIPHER_CTX_ctrl(context, request, Int32(MemoryLayout<Tag>.size), &tag) == 1
+    }
+
+    /// After decrypting: whether the tag is right. Sound: OpenSSL writes at most one block, which `rest` holds.
     private func finish() -> Bool {
         var (rest, written) = (SIMD16<UInt8>.zero, Int32(0))
-        return withUnsafeMutableBytes(of: &rest) {
-            EVP_CipherFinal_ex(context, $0.bindMemory(to: UInt8.self).baseAddress, &written) == 1
+        return unsafe withUnsafeMutableBytes(of: &rest) {
+            unsafe EVP_CipherFinal_ex(context, $0.bindMemory(to: UInt8.self).baseAddress, &written) == 1
         }
     }
 }

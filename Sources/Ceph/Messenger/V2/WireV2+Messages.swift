@@ -1,3 +1,4 @@
+import ByteText
 import CephEncoding
 import CephMessages
 import NIOCore
@@ -11,23 +12,20 @@ enum MessageHeader2 {
     private static let complete: UInt8 = 1
 
     static func write(_ header: MessageHeader, acknowledging ack: UInt64, to buffer: inout ByteBuffer) {
-        buffer.append(count: size) { bytes in
-            func put<T: FixedWidthInteger & BitwiseCopyable>(_ value: T, at offset: Int) {
-                bytes.storeBytes(of: value.littleEndian, toByteOffset: offset, as: T.self)
-            }
-            put(header.seq, at: 0)
-            put(header.tid, at: 8)
-            put(header.type.rawValue, at: 16)
-            put(header.priority, at: 18)
-            put(header.version, at: 20)
+        buffer.append(upTo: size) { bytes in
+            bytes.append(littleEndian: header.seq)
+            bytes.append(littleEndian: header.tid)
+            bytes.append(littleEndian: header.type.rawValue)
+            bytes.append(littleEndian: header.priority)
+            bytes.append(littleEndian: header.version)
             // data_pre_padding_len
-            put(UInt32(0), at: 22)
-            put(header.dataOffset, at: 26)
-            put(ack, at: 28)
-            put(complete, at: 36)
-            put(header.compatible, at: 37)
+            bytes.append(littleEndian: UInt32(0))
+            bytes.append(littleEndian: header.dataOffset)
+            bytes.append(littleEndian: ack)
+            bytes.append(littleEndian: complete)
+            bytes.append(littleEndian: header.compatible)
             // reserved
-            put(UInt16(0), at: 39)
+            bytes.append(littleEndian: UInt16(0))
         }
     }
 
@@ -37,15 +35,14 @@ enum MessageHeader2 {
         guard segment.readableBytes >= size else {
             throw WireError("truncated message header: \(segment.readableBytes) of \(size) bytes")
         }
-        return segment.withUnsafeReadableBytes { bytes in
-            func field<T: FixedWidthInteger & BitwiseCopyable>(at offset: Int) -> T {
-                T(littleEndian: bytes.loadUnaligned(fromByteOffset: offset, as: T.self))
-            }
+        return segment.withReadableSpan { bytes in
             let header = MessageHeader(
-                seq: field(at: 0), tid: field(at: 8), type: MessageType(field(at: 16)),
-                priority: field(at: 18), version: field(at: 20), compatible: field(at: 37),
-                dataOffset: field(at: 26), source: source)
-            return (header, field(at: 28))
+                seq: bytes.littleEndian(at: 0), tid: bytes.littleEndian(at: 8),
+                type: MessageType(bytes.littleEndian(at: 16)),
+                priority: bytes.littleEndian(at: 18), version: bytes.littleEndian(at: 20),
+                compatible: bytes.littleEndian(at: 37),
+                dataOffset: bytes.littleEndian(at: 26), source: source)
+            return (header, bytes.littleEndian(at: 28))
         }
     }
 }
