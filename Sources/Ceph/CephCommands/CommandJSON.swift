@@ -69,11 +69,9 @@ package struct CommandJSON {
         }
     }
 
-    private mutating func word(_ word: StaticString, is value: Bool) throws(Malformed) -> Bool {
-        let end = index + word.utf8CodeUnitCount
-        let matches = word.withUTF8Buffer { end <= bytes.count && bytes[index..<end].elementsEqual($0) }
-        guard matches else { throw Malformed() }
-        index = end
+    private mutating func word(_ word: String, is value: Bool) throws(Malformed) -> Bool {
+        guard bytes[index...].starts(with: word.utf8) else { throw Malformed() }
+        index += word.utf8.count
         return value
     }
 
@@ -128,15 +126,15 @@ package struct CommandJSON {
     private var peek: UInt8? { index < bytes.count ? bytes[index] : nil }
 
     @discardableResult
-    private mutating func skip(anyOf choices: StaticString) -> Bool {
-        guard let byte = peek, choices.withUTF8Buffer({ $0.contains(byte) }) else { return false }
+    private mutating func skip(anyOf choices: String) -> Bool {
+        guard let byte = peek, choices.utf8.contains(byte) else { return false }
         index += 1
         return true
     }
 
     private mutating func skipDigits() -> Bool {
         let start = index
-        while skip(anyOf: "0123456789") {}
+        while let byte = peek, byte >= UInt8(ascii: "0"), byte <= UInt8(ascii: "9") { index += 1 }
         return index > start
     }
 
@@ -145,11 +143,11 @@ package struct CommandJSON {
     private mutating func text() throws(Malformed) -> String {
         try take("\"")
         let start = index
-        index = bytes.withUnsafeBytes { Self.endOfPlainText(in: $0, from: start) }
+        index = Self.endOfPlainText(in: bytes.span, from: start)
         if peek == UInt8(ascii: "\"") {
-            // Most strings are ASCII without escapes, and need neither a temporary copy nor validation.
-            defer { index += 1 }
-            return bytes[start..<index].withUnsafeBufferPointer { String(decoding: $0, as: UTF8.self) }
+            // Most strings are ASCII without escapes, and need no temporary copy.
+            index += 1
+            return String(cephBytes: bytes.span.extracting(start..<index - 1))
         }
         var plain = Array(bytes[start..<index])
         while let byte = peek, byte != UInt8(ascii: "\"") {
@@ -162,12 +160,12 @@ package struct CommandJSON {
 
     /// The offset of the next quote, backslash, control character or non-ASCII byte; the end if there is
     /// none.
-    private static func endOfPlainText(in bytes: UnsafeRawBufferPointer, from start: Int) -> Int {
+    private static func endOfPlainText(in bytes: Span<UInt8>, from start: Int) -> Int {
         let (quote, backslash) = (UInt8(ascii: "\""), UInt8(ascii: "\\"))
         func each(_ byte: UInt8) -> UInt64 { UInt64(byte) &* 0x0101_0101_0101_0101 }
         var index = start
         while index + 8 <= bytes.count {
-            let word = bytes.loadUnaligned(fromByteOffset: index, as: UInt64.self)
+            let word = bytes.littleEndian(at: index, as: UInt64.self)
             // Tests eight bytes at once: if all are ASCII, a subtraction sets a high bit only when a byte
             // underflows.
             let controls = word &- each(0x20)

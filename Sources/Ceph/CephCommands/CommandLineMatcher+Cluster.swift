@@ -15,9 +15,7 @@ extension CommandLineMatcher {
     /// - Throws: `DecodingError`, or ``CommandError`` if no command fits.
     package static func match(_ typed: [String], describedBy answer: ByteBuffer) throws -> CommandArguments {
         let start = typed.first?.split(separator: " ").first ?? ""
-        let related = answer.withUnsafeReadableBytes {
-            JSONFilter.object($0, withStringsStarting: Array(start.utf8))
-        }
+        let related = JSONFilter.object(answer.readableBytesUInt8Span, withStringsStarting: Array(start.utf8))
         return try (try? Self(describedBy: Data(related)).match(typed))
             ?? Self(describedBy: answer).match(typed)
     }

@@ -26,14 +26,15 @@ package struct CommandSignature: Sendable {
 
     /// The words before the first parameter of a signature.
     package static func prefix(of text: String) -> String {
-        var text = text
-        let prefix = text.withUTF8 { bytes in
-            bytes.firstIndex(of: UInt8(ascii: "=")).map { first in
-                let end = bytes[..<first].lastIndex(of: UInt8(ascii: " ")) ?? 0
-                return String(decoding: UnsafeBufferPointer(rebasing: bytes[..<end]), as: UTF8.self)
+        let bytes = text.utf8Span.span
+        var end = 0
+        for index in bytes.indices {
+            if bytes[index] == UInt8(ascii: " ") { end = index }
+            if bytes[index] == UInt8(ascii: "=") {
+                return String(decoding: text.utf8.prefix(end), as: UTF8.self)
             }
         }
-        return prefix ?? text
+        return text
     }
 
     package var parameters: [CommandParameter] {

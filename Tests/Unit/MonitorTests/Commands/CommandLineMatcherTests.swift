@@ -73,9 +73,7 @@ import Testing
         (#"{"a":"the osd"}"#, "{}"), (#"{"a":"osd\"#, "{}"), (#"]]"osd",{"#, "{}"), (#"""#, "{}"), ("", "{}"),
     ])
     func `the filter keeps whole members, also of malformed text`(text: String, kept: String) {
-        let filtered = Array(text.utf8).withUnsafeBytes {
-            JSONFilter.object($0, withStringsStarting: Array("osd".utf8))
-        }
+        let filtered = JSONFilter.object(text.utf8Span.span, withStringsStarting: Array("osd".utf8))
         #expect(String(decoding: filtered, as: UTF8.self) == kept)
     }
 
