@@ -31,7 +31,8 @@ struct AES256K: Sendable {
 
         /// Hashes the secret in one call. An array would hash its bytes one by one.
         func hash(into hasher: inout Hasher) {
-            secret.withUnsafeBytes { hasher.combine(bytes: $0) }
+            // Sound: the hasher reads the array within its count.
+            unsafe secret.withUnsafeBytes { unsafe hasher.combine(bytes: $0) }
             hasher.combine(usage)
         }
     }

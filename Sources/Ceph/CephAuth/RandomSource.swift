@@ -24,7 +24,8 @@ private struct SystemWords {
 
     mutating func take() -> UInt64 {
         if left == 0 {
-            guard getentropy(&words, 256) == 0 else {
+            // Sound: the 32 words have 256 bytes.
+            guard unsafe getentropy(&words, 256) == 0 else {
                 return UInt64.random(in: .min ... .max)
             }
             left = words.count

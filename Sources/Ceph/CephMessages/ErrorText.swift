@@ -6,6 +6,8 @@ enum ErrorText {
     static func text(of result: Int32) -> String {
         let number = result.magnitude
         guard let known = Int32(exactly: number) else { return "(\(number)) Unknown error \(number)" }
-        return "(\(known)) \(String(cString: strerror(known)))"
+        // Sound: `strerror` returns a C string for any number, and the string is copied at once.
+        let text = unsafe String(cString: strerror(known))
+        return "(\(known)) \(text)"
     }
 }

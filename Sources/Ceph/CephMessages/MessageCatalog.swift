@@ -64,7 +64,10 @@ extension CephMessage {
     @inlinable
     package func `as`<Kind: CephMessage>(_ kind: Kind.Type) -> Kind? {
         guard Self.self == kind else { return nil }
-        return withUnsafePointer(to: self) { UnsafeRawPointer($0).assumingMemoryBound(to: kind).pointee }
+        // Sound: the two types are the same.
+        return unsafe withUnsafePointer(to: self) {
+            unsafe UnsafeRawPointer($0).assumingMemoryBound(to: kind).pointee
+        }
     }
 
     /// Equivalent to `is` without the cost of a dynamic cast.

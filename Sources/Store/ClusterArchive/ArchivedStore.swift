@@ -44,7 +44,7 @@ package final class ArchivedStore {
                 openReason = reason
                 continue
             }
-            let key = combined.withUnsafeBytes { StoreKey(combined: $0) }
+            let key = StoreKey(splitting: combined.span)
             if let reason = openReason.take() {
                 gaps.append(.init(reason: reason, after: lastIntact, before: key))
             }
@@ -97,7 +97,7 @@ package final class ArchivedStore {
         }
         let record = try record(at: location, in: contents.content(of: location.part))
         // A slice would keep the entire frame in memory after the cache has dropped it.
-        let transaction = try decode(record.withUnsafeReadableBytes { ByteBuffer(bytes: $0) }, at: location)
+        let transaction = try decode(ByteBuffer(bytes: record.readableBytesView), at: location)
         while recent.count >= Self.maxRecent
             || recent.reduce(0, { $0 + $1.transaction.byteCount }) > FrameHeader.contentLimit / 2
         { recent.removeFirst() }
@@ -133,5 +133,15 @@ extension ArchivedStore: SortedEntries {
     package func approximateSize(from: [UInt8], to: [UInt8]) -> UInt64 {
         entries[position(of: from)..<max(position(of: from), position(of: to))]
             .reduce(0) { $0 + UInt64($1.location.size) }
+    }
+}
+
+extension StoreKey {
+    /// Splits a database key at its first zero byte. A key without one has an empty prefix.
+    fileprivate init(splitting combined: Span<UInt8>) {
+        let zero = combined.indices.first { combined[$0] == 0 }
+        let prefix = String(cephBytes: combined.extracting(first: zero ?? 0))
+        let key = String(cephBytes: combined.extracting(droppingFirst: zero.map { $0 + 1 } ?? 0))
+        self.init(prefix, key)
     }
 }

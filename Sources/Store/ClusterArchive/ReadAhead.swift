@@ -41,7 +41,7 @@ struct ReadAhead {
             free -= value.readableBytes + Self.overhead
             guard free >= 0 else { break }
             // A slice would keep its entire record in memory.
-            found[member] = value.withUnsafeReadableBytes { ByteBuffer(bytes: $0) }
+            found[member] = ByteBuffer(bytes: value.readableBytesView)
         }
         values[part] = found
     }

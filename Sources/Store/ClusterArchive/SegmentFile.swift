@@ -90,7 +90,7 @@ final class SegmentFile {
 
     /// The offset of the first magic number of a frame in a range, or else the range's end.
     private func nextMagic(in range: Range<Int>) throws -> Int {
-        let magic = withUnsafeBytes(of: FrameHeader.magic.littleEndian) { Array($0) }
+        let magic = Array(ByteBuffer(integer: FrameHeader.magic, endianness: .little).readableBytesView)
         let step = 64 << 10
         for start in stride(from: range.lowerBound, to: range.upperBound, by: step) {
             let block = try file.readBuffer(min(step + magic.count - 1, range.upperBound - start), at: start)

@@ -3,6 +3,9 @@ import MonitorStore
 import NIOCore
 
 /// Compresses and decompresses single Zstandard frames.
+///
+/// The calls into the library are sound because each pointer comes from a buffer, is passed with a count within that
+/// buffer, and is not kept.
 enum Zstandard {
     /// The largest uncompressed size. A frame that claims more is corrupt.
     static let largest = 1 << 30
@@ -11,26 +14,28 @@ enum Zstandard {
 
     /// - Parameter level: 1 for data that is soon rewritten, higher for data that is kept.
     static func compress(_ content: ByteBuffer, level: Int32) throws -> ByteBuffer {
-        guard let context = ZSTD_createCCtx() else { throw failure("out of memory") }
-        defer { ZSTD_freeCCtx(context) }
-        ZSTD_CCtx_setParameter(context, ZSTD_c_compressionLevel, level)
+        guard let context = unsafe ZSTD_createCCtx() else { throw failure("out of memory") }
+        defer { unsafe ZSTD_freeCCtx(context) }
+        unsafe ZSTD_CCtx_setParameter(context, ZSTD_c_compressionLevel, level)
         // Full maps repeat at distances of megabytes. 2^27 is the largest window that `zstd -d` accepts by
         // default.
         if content.readableBytes > 1 << 20 {
-            ZSTD_CCtx_setParameter(context, ZSTD_c_enableLongDistanceMatching, 1)
-            ZSTD_CCtx_setParameter(context, ZSTD_c_windowLog, 27)
+            unsafe ZSTD_CCtx_setParameter(context, ZSTD_c_enableLongDistanceMatching, 1)
+            unsafe ZSTD_CCtx_setParameter(context, ZSTD_c_windowLog, 27)
         }
         var output = ByteBuffer()
         var status = 0
-        output.writeWithUnsafeMutableBytes(
+        unsafe output.writeWithUnsafeMutableBytes(
             minimumWritableBytes: ZSTD_compressBound(content.readableBytes)
         ) { space in
-            status = content.withUnsafeReadableBytes {
-                ZSTD_compress2(context, space.baseAddress, space.count, $0.baseAddress, $0.count)
+            status = unsafe content.withUnsafeReadableBytes {
+                unsafe ZSTD_compress2(context, space.baseAddress, space.count, $0.baseAddress, $0.count)
             }
             return ZSTD_isError(status) == 0 ? status : 0
         }
-        guard ZSTD_isError(status) == 0 else { throw failure(String(cString: ZSTD_getErrorName(status))) }
+        guard ZSTD_isError(status) == 0 else {
+            throw unsafe failure(String(cString: ZSTD_getErrorName(status)))
+        }
         return output
     }
 
@@ -42,15 +47,15 @@ enum Zstandard {
         -> ByteBuffer
     {
         let (limit, isHuge) = frame.readableBytes.multipliedReportingOverflow(by: largestExpansion)
-        guard size <= largest, isHuge || size <= limit else {
+        guard size >= 0, size <= largest, isHuge || size <= limit else {
             throw failure("a frame of \(frame.readableBytes) bytes cannot expand to \(size) bytes")
         }
         var output = consume spare
         output.clear()
         var status = 0
-        output.writeWithUnsafeMutableBytes(minimumWritableBytes: size) { space in
-            status = frame.withUnsafeReadableBytes {
-                ZSTD_decompress(space.baseAddress, size, $0.baseAddress, $0.count)
+        unsafe output.writeWithUnsafeMutableBytes(minimumWritableBytes: size) { space in
+            status = unsafe frame.withUnsafeReadableBytes {
+                unsafe ZSTD_decompress(space.baseAddress, size, $0.baseAddress, $0.count)
             }
             return ZSTD_isError(status) == 0 ? min(status, size) : 0
         }
