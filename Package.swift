@@ -26,6 +26,8 @@ let optimizedInDebug: [SwiftSetting] = [
         ["-O", "-assert-config", "Debug"],
         .when(configuration: .debug, traits: ["OptimizedTests", "Optimized"]))
 ]
+// The modules that parse bytes from a disk or a network mark each use of an unsafe API.
+let memorySafe: [SwiftSetting] = [.strictMemorySafety()]
 
 let package = Package(
     name: "swift-ceph-mon",
@@ -91,14 +93,15 @@ let package = Package(
         .target(name: "SeededRandom", path: "Sources/System/SeededRandom", swiftSettings: optimizedInDebug),
         .plugin(name: "CommitPlugin", capability: .buildTool(), path: "tools/lib/commit-plugin"),
         .target(name: "BuildIdentity", path: "Sources/System/BuildIdentity", plugins: ["CommitPlugin"]),
-        .target(name: "ByteText", path: "Sources/System/ByteText"),
+        .target(name: "ByteText", path: "Sources/System/ByteText", swiftSettings: memorySafe),
         .target(name: "ToolAdvice", dependencies: ["ByteText"], path: "Sources/System/ToolAdvice"),
         .target(
             name: "SystemSupport", dependencies: ["ByteText", "CLinux", system],
             path: "Sources/System/SystemSupport"),
         .target(
             name: "CephEncoding", dependencies: ["ByteText", "CCRC32C", nio],
-            path: "Sources/Ceph/CephEncoding", swiftSettings: uncheckedExclusivity + optimizedInDebug),
+            path: "Sources/Ceph/CephEncoding",
+            swiftSettings: memorySafe + uncheckedExclusivity + optimizedInDebug),
         .target(
             name: "CephCommon", dependencies: ["ByteText", "CephEncoding", nio],
             path: "Sources/Ceph/CephCommon", swiftSettings: uncheckedExclusivity),
@@ -183,14 +186,14 @@ let package = Package(
                 "ByteText", "CCompression", "COpenSSL", "CephAuth", "CephCluster", "CephCommon",
                 "CephEncoding", "CephTypes", "DatabaseReader", "MonitorStore", "StoreCheck", "StoreHistory",
                 "SystemSupport", "ToolAdvice", nio,
-            ], path: "Sources/Store/ClusterArchive"),
+            ], path: "Sources/Store/ClusterArchive", swiftSettings: memorySafe),
         .target(
             name: "CephMessages",
             dependencies: ["CephCluster", "CephCommon", "CephEncoding", "CephPlacement", nio],
-            path: "Sources/Ceph/CephMessages", swiftSettings: uncheckedExclusivity),
+            path: "Sources/Ceph/CephMessages", swiftSettings: memorySafe + uncheckedExclusivity),
         .target(
             name: "CephAuth", dependencies: ["COpenSSL", "CephCluster", "CephEncoding", nio],
-            path: "Sources/Ceph/CephAuth", swiftSettings: uncheckedExclusivity),
+            path: "Sources/Ceph/CephAuth", swiftSettings: memorySafe + uncheckedExclusivity),
         .target(
             name: "ConsensusTypes",
             dependencies: ["CephCluster", "CephCommon", "CephEncoding", "StoreModel", "ToolAdvice", nio],
@@ -204,7 +207,7 @@ let package = Package(
         .target(
             name: "CephCommands",
             dependencies: ["ByteText", "CephCluster", "CephCommon", "CephEncoding", nio],
-            path: "Sources/Ceph/CephCommands"),
+            path: "Sources/Ceph/CephCommands", swiftSettings: memorySafe),
         .target(
             name: "MonitorServices",
             dependencies: [
@@ -280,7 +283,7 @@ let package = Package(
             dependencies: [
                 "ByteText", "CCompression", "CLinux", "COpenSSL", "CephAuth", "CephCluster", "CephCommon",
                 "CephEncoding", "CephMessages", "SystemSupport", nio, nioConcurrency, nioPosix, system,
-            ], path: "Sources/Ceph/Messenger", swiftSettings: uncheckedExclusivity),
+            ], path: "Sources/Ceph/Messenger", swiftSettings: memorySafe + uncheckedExclusivity),
         .target(
             name: "CephInstallation",
             dependencies: ["ByteText", "CephCommon", "CephEncoding", "SystemSupport", nioConcurrency],
