@@ -106,10 +106,11 @@ let package = Package(
             name: "CephCommon", dependencies: ["ByteText", "CephEncoding", nio],
             path: "Sources/Ceph/CephCommon", swiftSettings: uncheckedExclusivity),
         .target(
-            name: "CephCluster", dependencies: ["CephCommon", "CephEncoding", "SystemSupport", nio],
+            name: "CephCluster",
+            dependencies: ["ByteText", "CephCommon", "CephEncoding", "SystemSupport", nio],
             path: "Sources/Ceph/CephCluster", swiftSettings: uncheckedExclusivity),
         .target(
-            name: "CephPlacement", dependencies: ["CephCommon", "CephEncoding", nio],
+            name: "CephPlacement", dependencies: ["ByteText", "CephCommon", "CephEncoding", nio],
             path: "Sources/Ceph/CephPlacement", swiftSettings: uncheckedExclusivity),
         .target(
             name: "CephTypes",
@@ -140,8 +141,8 @@ let package = Package(
         .target(
             name: "StoreContents",
             dependencies: [
-                "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "CephTypes", "ClusterFounding",
-                "StoreModel", nio,
+                "ByteText", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "CephTypes",
+                "ClusterFounding", "StoreModel", nio,
             ], path: "Sources/Store/StoreContents"),
         .target(
             name: "StoreCompaction",
@@ -184,8 +185,8 @@ let package = Package(
             name: "ClusterArchive",
             dependencies: [
                 "ByteText", "CCompression", "COpenSSL", "CephAuth", "CephCluster", "CephCommon",
-                "CephEncoding", "CephTypes", "DatabaseReader", "MonitorStore", "StoreCheck", "StoreHistory",
-                "SystemSupport", "ToolAdvice", nio,
+                "CephEncoding", "CephTypes", "DatabaseReader", "MonitorStore", "StoreCheck", "StoreContents",
+                "StoreHistory", "SystemSupport", "ToolAdvice", nio, system,
             ], path: "Sources/Store/ClusterArchive", swiftSettings: memorySafe),
         .target(
             name: "CephMessages",
@@ -211,9 +212,9 @@ let package = Package(
         .target(
             name: "MonitorServices",
             dependencies: [
-                "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
-                "CephPlacement", "CephTypes", "ClusterFounding", "ConsensusTypes", "StoreModel", "ToolAdvice",
-                deque, nio,
+                "ByteText", "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding",
+                "CephMessages", "CephPlacement", "CephTypes", "ClusterFounding", "ConsensusTypes",
+                "StoreModel", "ToolAdvice", deque, nio,
             ], path: "Sources/Monitor/MonitorServices"),
         .target(
             name: "Monitor",
@@ -226,9 +227,8 @@ let package = Package(
             name: "StatusPage",
             dependencies: [
                 "ByteText", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "Consensus",
-                "Monitor", "MonitorServices",
-            ],
-            path: "Sources/Monitor/StatusPage",
+                "ConsensusTypes", "Monitor", "MonitorServices",
+            ], path: "Sources/Monitor/StatusPage",
             resources: [.embedInCode("Resources/page.html")]),
         .target(
             name: "WebPort", dependencies: ["SystemSupport", nio, nioConcurrency, nioHTTP1, nioPosix],
@@ -237,15 +237,16 @@ let package = Package(
             name: "ClusterWatch",
             dependencies: [
                 "ByteText", "CTLS", "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement",
-                "ClusterArchive", "Monitor", "MonitorStore", "StatusPage", "StoreContents", "StoreHistory",
-                "SystemSupport", "ToolAdvice", "WebPort", nio, nioConcurrency, nioPosix,
+                "ClusterArchive", "Monitor", "MonitorServices", "MonitorStore", "StatusPage", "StoreContents",
+                "StoreHistory", "StoreModel", "SystemSupport", "ToolAdvice", "WebPort", nio, nioConcurrency,
+                nioHTTP1, nioPosix,
             ], path: "Sources/Operations/ClusterWatch"),
         .target(
             name: "ClusterPlan",
             dependencies: [
                 "ByteText", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephPlacement",
                 "CephTypes", "ConsensusTypes", "Monitor", "MonitorServices", "StoreContents", "StoreHistory",
-                "StoreModel", "SystemSupport", "ToolAdvice", nio,
+                "StoreModel", "SystemSupport", "ToolAdvice", nio, system,
             ], path: "Sources/Operations/ClusterPlan"),
         .target(
             name: "ClusterClient",
@@ -266,8 +267,9 @@ let package = Package(
             name: "ClusterReaders",
             dependencies: [
                 "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages", "CephPlacement",
-                "ClusterArchive", "ClusterClient", "ClusterPlan", "ClusterWatch", "Consensus", "Messenger",
-                "Monitor", "MonitorServices", "MonitorStore", "StoreHistory", "SystemSupport", nio, nioPosix,
+                "ClusterArchive", "ClusterClient", "ClusterPlan", "ClusterWatch", "Consensus",
+                "ConsensusTypes", "Messenger", "Monitor", "MonitorServices", "MonitorStore", "StoreHistory",
+                "SystemSupport", nio, nioPosix,
             ], path: "Sources/Operations/ClusterReaders"),
         .target(
             name: "MonitorSimulation",
@@ -294,13 +296,14 @@ let package = Package(
                 "ByteText", "CephAuth", "CephCluster", "CephCommon", "CephEncoding", "CephInstallation",
                 "CephPlacement", "CephTypes", "ClusterArchive", "ClusterFounding", "DatabaseReader",
                 "Messenger", "Monitor", "MonitorStore", "StoreCheck", "StoreContents", "StoreEditing",
-                "StoreUndelete", "SystemSupport", "ToolAdvice", nio, nioPosix,
+                "StoreHistory", "StoreUndelete", "SystemSupport", "ToolAdvice", nio, nioPosix,
             ], path: "Sources/Operations/ClusterRecovery"),
         .target(
             name: "StoreGrowth",
             dependencies: [
-                "ByteText", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "Monitor",
-                "MonitorServices", "MonitorStore", "StoreContents", "StoreModel", "ToolAdvice", nio,
+                "ByteText", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "ConsensusTypes",
+                "Monitor", "MonitorServices", "MonitorStore", "StoreContents", "StoreModel", "ToolAdvice",
+                nio,
             ], path: "Sources/Operations/StoreGrowth"),
         .target(
             name: "MonitorDaemon",
@@ -309,7 +312,8 @@ let package = Package(
                 "CephCommands", "CephCommon", "CephEncoding", "CephInstallation", "CephMessages",
                 "CephPlacement", "ClusterFounding", "Consensus", "ConsensusTypes", "DatabaseReader",
                 "Messenger", "Monitor", "MonitorServices", "MonitorStore", "StatusPage", "StoreCheck",
-                "SystemSupport", "ToolAdvice", "WebPort", deque, heap, nio, nioConcurrency, nioPosix, system,
+                "SystemSupport", "ToolAdvice", "WebPort", deque, heap, nio, nioConcurrency, nioHTTP1,
+                nioPosix, system,
             ], path: "Sources/Monitor/MonitorDaemon"),
         .executableTarget(
             name: "swift-ceph-mon", dependencies: ["CTCMalloc", "MonitorDaemon", "SystemSupport"],
@@ -318,9 +322,9 @@ let package = Package(
             name: "monbench",
             dependencies: [
                 "BuildIdentity", "ByteText", "CTCMalloc", "CephCluster", "CephCommands", "CephCommon",
-                "CephEncoding", "CephMessages", "CephPlacement", "ConsensusTypes", "DatabaseReader",
-                "Messenger", "Monitor", "MonitorDaemon", "MonitorServices", "MonitorStore", "SeededRandom",
-                "SystemSupport", argumentParser, histogram, nio, nioConcurrency, nioPosix,
+                "CephEncoding", "CephMessages", "CephPlacement", "CephTypes", "ConsensusTypes",
+                "DatabaseReader", "Messenger", "Monitor", "MonitorDaemon", "MonitorServices", "MonitorStore",
+                "SeededRandom", "SystemSupport", argumentParser, histogram, nio, nioConcurrency, nioPosix,
             ], path: "Sources/Programs/monbench"),
         .executableTarget(
             name: "monctl",
@@ -343,19 +347,18 @@ let package = Package(
                 "BuildIdentity", "ByteText", "CLinux", "CephCluster", "CephCommands", "CephCommon",
                 "CephEncoding", "CephPlacement", "CephTypes", "ClusterArchive", "ClusterFounding",
                 "ClusterPlan", "ClusterRecovery", "ClusterWatch", "Consensus", "ConsensusTypes",
-                "DatabaseReader", "Messenger", "Monitor", "MonitorStore", "SeededRandom", "StatusPage",
-                "StoreBlame", "StoreCheck", "StoreCompaction", "StoreContents", "StoreEditing", "StoreGrowth",
-                "StoreHistory", "StoreUndelete", "SystemSupport", "ToolAdvice", "WebPort", argumentParser,
-                nio,
+                "DatabaseReader", "Messenger", "Monitor", "MonitorServices", "MonitorStore", "SeededRandom",
+                "StatusPage", "StoreBlame", "StoreCheck", "StoreCompaction", "StoreContents", "StoreEditing",
+                "StoreGrowth", "StoreHistory", "StoreUndelete", "SystemSupport", "ToolAdvice", "WebPort",
+                argumentParser, nio, system,
             ], path: "Sources/Programs/monstore-tool"),
         .target(name: "CountedMalloc", path: "tools/dev/counted-malloc"),
         .executableTarget(
             name: "monfuzz",
             dependencies: [
                 "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "CephTypes", "CountedMalloc",
-                "MonitorHarness", "MonitorStore", "SeededRandom", argumentParser, nio,
-            ],
-            path: "tools/dev/monfuzz"),
+                "MonitorHarness", "MonitorStore", "SeededRandom", "StoreCheck", argumentParser, nio,
+            ], path: "tools/dev/monfuzz"),
         .executableTarget(
             name: "monfaults", dependencies: ["SeededRandom", "TestSupport", argumentParser],
             path: "tools/dev/monfaults"),
@@ -572,3 +575,8 @@ let package = Package(
     swiftLanguageModes: [.v6],
     cxxLanguageStandard: .cxx17
 )
+
+// A file sees only the members of the modules that it imports, so its imports show what it depends on.
+for target in package.targets where ![.system, .plugin].contains(target.type) {
+    target.swiftSettings = (target.swiftSettings ?? []) + [.enableUpcomingFeature("MemberImportVisibility")]
+}

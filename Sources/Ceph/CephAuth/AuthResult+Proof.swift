@@ -1,3 +1,4 @@
+import CephCluster
 import CephEncoding
 
 // A peer's identity follows from its key. Its own claims can only choose among the names that the key allows.

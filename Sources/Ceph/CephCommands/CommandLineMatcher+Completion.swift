@@ -1,3 +1,5 @@
+import CephCluster
+
 /// Shell completion of monitor commands.
 extension CommandLineMatcher {
     /// The words that may follow `words`: further words of commands, and the choices of their parameters.

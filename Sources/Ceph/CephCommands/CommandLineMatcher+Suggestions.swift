@@ -1,3 +1,5 @@
+import CephCluster
+
 /// Suggestions for mistyped or incomplete commands.
 extension CommandLineMatcher {
     /// The error message for words that match no command, with a suggestion if there is one.

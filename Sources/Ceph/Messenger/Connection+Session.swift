@@ -1,6 +1,7 @@
 import CephAuth
 import CephEncoding
 import CephMessages
+import NIOConcurrencyHelpers
 import NIOCore
 
 // The changes that a socket's handler makes to its connection's state. Each holds the connection's lock and

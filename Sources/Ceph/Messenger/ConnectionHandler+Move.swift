@@ -1,3 +1,5 @@
+import CephAuth
+import CephCommon
 import CephEncoding
 import Glibc
 import NIOCore

@@ -1,7 +1,9 @@
 import CephAuth
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
+import NIOConcurrencyHelpers
 import NIOCore
 
 /// Connects a socket with its connection: passes bytes to the protocol, acts on its events, and writes what

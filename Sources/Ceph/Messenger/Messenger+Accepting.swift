@@ -1,4 +1,5 @@
 import CephEncoding
+import NIOConcurrencyHelpers
 import NIOCore
 
 // Handles a peer's request to open a new session or to resume an existing one.

@@ -1,7 +1,9 @@
+import CephAuth
 import CephCluster
 import CephCommon
 import CephEncoding
 import Glibc
+import NIOConcurrencyHelpers
 import NIOCore
 
 /// Implements `messenger dump` (`AsyncMessenger::dump`). Fields that this messenger does not track are omitted.

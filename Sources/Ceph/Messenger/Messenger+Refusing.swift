@@ -1,5 +1,7 @@
 import CephEncoding
 import Glibc
+import NIOConcurrencyHelpers
+import NIOCore
 
 /// Turning clients away while the dispatcher's loop is blocked. Every peer except a monitor is a client here.
 extension Messenger {

@@ -1,3 +1,4 @@
+import CNIOLinux  // The compiler attributes the fields of some libc structs to this module.
 import CephEncoding
 import NIOCore
 import NIOPosix

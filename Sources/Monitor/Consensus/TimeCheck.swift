@@ -1,6 +1,8 @@
+import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 
 /// Detects clock skew between the leader and its peons (`Monitor::timecheck_*`). Skew matters because
 /// ceph-mon measures leases by the wall clock, and because operators compare the monitors' logs.

@@ -1,4 +1,5 @@
 import CephCluster
+import CephEncoding
 
 extension MonitorOptions {
     private static let standard = MonitorOptions(monitor: .init(name: AuthEntityName(.mon, "")))

@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import ConsensusTypes
 import Synchronization
 
 /// The daemon's background tasks whose last attempt has failed. They are in `ceph health` until an attempt succeeds.

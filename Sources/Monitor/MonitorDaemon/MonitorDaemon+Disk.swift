@@ -1,3 +1,5 @@
+import CephCluster
+import Consensus
 import Monitor
 import MonitorStore
 import NIOCore

@@ -2,6 +2,7 @@ import BuildIdentity
 import CephAuth
 import CephCluster
 import CephEncoding
+import CephInstallation
 import Consensus
 import ConsensusTypes
 import Messenger

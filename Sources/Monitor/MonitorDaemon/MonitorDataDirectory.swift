@@ -5,6 +5,7 @@ import Monitor
 import MonitorServices
 import MonitorStore
 import NIOCore
+import SystemPackage
 import SystemSupport
 
 /// Creates a monitor's data directory, as `ceph-mon --mkfs` does.

@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import ConsensusTypes
 import Monitor
 import MonitorServices
 import MonitorStore

@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import ConsensusTypes
 
 /// The metadata of all daemons.
 extension ServiceSet {

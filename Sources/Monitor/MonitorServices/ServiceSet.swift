@@ -1,4 +1,6 @@
+import CephCluster
 import CephCommon
+import CephEncoding
 import CephPlacement
 import ConsensusTypes
 import DequeModule

@@ -1,5 +1,6 @@
 import CephCommon
 import Monitor
+import StoreModel
 
 /// The invariants that let an operator continue from the leader's store alone.
 extension InvariantChecker {

@@ -1,6 +1,9 @@
+import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
+import Consensus
+import ConsensusTypes
 import Monitor
 import NIOCore
 import StoreModel

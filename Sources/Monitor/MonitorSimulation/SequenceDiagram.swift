@@ -1,6 +1,7 @@
 import ByteText
 import CephEncoding
 import CephMessages
+import Consensus
 
 /// Renders a trace as text, or as a diagram with a lane for each monitor and an arrow for each message.
 extension Simulation {

@@ -3,6 +3,7 @@ import CephMessages
 import Consensus
 import ConsensusTypes
 import Monitor
+import MonitorServices
 import NIOCore
 import SeededRandom
 

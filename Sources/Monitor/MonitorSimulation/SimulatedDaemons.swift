@@ -4,6 +4,7 @@ import CephMessages
 import Consensus
 import ConsensusTypes
 import Monitor
+import MonitorServices
 
 /// Two managers and two MDS daemons that send beacons. The first of each dies, and the monitors must drop it in time.
 final class SimulatedDaemons {

@@ -4,6 +4,7 @@ import CephPlacement
 import Consensus
 import ConsensusTypes
 import Monitor
+import MonitorServices
 import NIOCore
 
 /// An OSD as the monitors see it: it boots, watches its peers, and reports those whose heartbeats are

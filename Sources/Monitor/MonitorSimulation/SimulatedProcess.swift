@@ -4,6 +4,7 @@ import CephMessages
 import Consensus
 import ConsensusTypes
 import Monitor
+import MonitorServices
 import NIOCore
 import SeededRandom
 import StoreModel

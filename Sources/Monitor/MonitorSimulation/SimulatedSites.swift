@@ -4,6 +4,7 @@ import CephPlacement
 import Consensus
 import ConsensusTypes
 import Monitor
+import MonitorServices
 import NIOCore
 
 /// The parts of a stretch cluster besides its monitors: two sites with OSDs and their data, and a manager.

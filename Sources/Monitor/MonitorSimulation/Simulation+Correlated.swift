@@ -1,4 +1,6 @@
 import CephCluster
+import Consensus
+import ConsensusTypes
 import Monitor
 import MonitorServices
 import SeededRandom

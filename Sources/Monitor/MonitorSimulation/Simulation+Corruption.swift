@@ -1,5 +1,6 @@
 import CephCluster
 import Monitor
+import MonitorServices
 import NIOCore
 import StoreModel
 

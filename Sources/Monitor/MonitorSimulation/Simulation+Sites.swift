@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommands
 import CephEncoding
+import CephPlacement
 import Consensus
 import ConsensusTypes
 import Monitor

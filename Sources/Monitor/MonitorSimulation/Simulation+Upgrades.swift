@@ -3,6 +3,7 @@ import CephEncoding
 import Consensus
 import ConsensusTypes
 import Monitor
+import MonitorServices
 import SeededRandom
 
 /// Mixed-release quorums, as during an upgrade. Each host runs swift-ceph-mon or models the ceph-mon of one

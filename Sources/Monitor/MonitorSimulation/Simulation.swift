@@ -3,6 +3,7 @@ import CephCommon
 import CephEncoding
 import CephMessages
 import Consensus
+import ConsensusTypes
 import Monitor
 import MonitorServices
 import NIOCore

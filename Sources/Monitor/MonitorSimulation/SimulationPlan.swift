@@ -1,4 +1,5 @@
 import Consensus
+import ConsensusTypes
 import Monitor
 import MonitorServices
 import SeededRandom

@@ -1,5 +1,7 @@
 import ByteText
 import CephMessages
+import Consensus
+import ConsensusTypes
 import Monitor
 
 /// An event in the human-readable trace of a run.

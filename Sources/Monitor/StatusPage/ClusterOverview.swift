@@ -1,8 +1,12 @@
 import ByteText
+import CephCluster
 import CephCommon
 import CephEncoding
+import CephPlacement
 import Consensus
+import ConsensusTypes
 import Monitor
+import MonitorServices
 
 /// The data of the status page, as JSON: one monitor's view of its cluster, with or without a quorum.
 ///

@@ -1,4 +1,5 @@
 import CephCommon
+import CephEncoding
 import CephPlacement
 
 /// The CRUSH tree with the state of each OSD, as compact JSON because a cluster may have thousands of OSDs.

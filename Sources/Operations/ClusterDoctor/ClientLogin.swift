@@ -1,5 +1,7 @@
+import CephCluster
 import CephEncoding
 import Messenger
+import NIOCore
 
 /// Whether `ceph status` works on this host. Only that command can prove it. An imitation of its steps explains a failure.
 enum ClientLogin: Equatable, Sendable {

@@ -1,6 +1,7 @@
 import ByteText
 import CephCluster
 import CephEncoding
+import Messenger
 
 /// The rules for this host's client. Silence alone is no evidence against it.
 extension FaultRules {

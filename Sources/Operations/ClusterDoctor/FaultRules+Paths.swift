@@ -1,4 +1,5 @@
 import CephEncoding
+import ClusterRecovery
 import SystemSupport
 import ToolAdvice
 

@@ -1,5 +1,6 @@
 import CephCommon
 import CephEncoding
+import ConsensusTypes
 
 /// The rules for what monitors say about themselves.
 extension FaultRules {

@@ -1,3 +1,6 @@
+import ConsensusTypes
+import Messenger
+
 /// The rules for abnormal observations that no cause explains. They blame no side.
 extension FaultRules {
     /// - Parameter causes: the findings of all other rules.

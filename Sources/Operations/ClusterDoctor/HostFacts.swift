@@ -2,8 +2,10 @@ import CephCluster
 import CephEncoding
 import ClusterClient
 import ClusterRecovery
+import ConsensusTypes
 import FoundationEssentials
 import Messenger
+import NIOCore
 import SystemSupport
 
 /// This host's configuration, keys and monitors. Anything that is missing or broken only limits the diagnosis.

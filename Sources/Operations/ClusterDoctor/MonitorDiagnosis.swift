@@ -1,6 +1,8 @@
 import ByteText
 import CephCommon
 import CephEncoding
+import ConsensusTypes
+import Messenger
 import ToolAdvice
 
 /// The state of each monitor, and why any is out of the quorum, as far as this host can find out.

@@ -1,5 +1,6 @@
 import ByteText
 import CephCluster
+import MonitorStore
 import SystemSupport
 
 /// The logs of a monitor on this host: its own file, the journal, its container's, the kernel's.

@@ -1,4 +1,5 @@
 import CephEncoding
+import ClusterClient
 import ConsensusTypes
 import FoundationEssentials
 

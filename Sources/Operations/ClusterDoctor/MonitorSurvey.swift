@@ -3,6 +3,8 @@ import CephEncoding
 import ClusterClient
 import ConsensusTypes
 import FoundationEssentials
+import Messenger
+import NIOCore
 
 /// All that is known of one monitor.
 struct ObservedMonitor: Sendable {
@@ -38,14 +40,14 @@ struct ObservedMonitor: Sendable {
     var listensAtOwnAddress: Bool {
         (local?.sockets ?? []).contains { own in
             addresses.map(\.socket).contains { wanted in
-                let isServed = own.family == wanted.family || own.family != SocketAddress.ipv4
+                let isServed = own.family == wanted.family || own.family != CephEncoding.SocketAddress.ipv4
                 return own == wanted || own.isBlank && isServed && own.port == wanted.port
             }
         }
     }
 
     /// The first port with such a result.
-    func port(where matches: (PortProbe.Result) -> Bool) -> SocketAddress? {
+    func port(where matches: (PortProbe.Result) -> Bool) -> CephEncoding.SocketAddress? {
         zip(addresses, ports).first { matches($1) }?.0.socket
     }
 

@@ -2,6 +2,7 @@ import CephCluster
 import CephEncoding
 import FoundationEssentials
 import Messenger
+import NIOCore
 
 /// The monitors' health checks and the recent cluster log, as a quorum reports them.
 struct QuorumReport: Sendable {

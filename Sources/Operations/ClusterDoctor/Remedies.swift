@@ -1,5 +1,7 @@
 import ByteText
+import CephEncoding
 import ClusterRecovery
+import ConsensusTypes
 import SystemSupport
 import ToolAdvice
 

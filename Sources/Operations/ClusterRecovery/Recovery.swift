@@ -1,5 +1,6 @@
 import ByteText
 import CephEncoding
+import CephPlacement
 import ClusterArchive
 import Glibc
 import MonitorStore

@@ -1,4 +1,6 @@
+import CephAuth
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephInstallation
 import FoundationEssentials

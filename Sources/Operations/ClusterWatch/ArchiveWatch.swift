@@ -1,8 +1,10 @@
+import CephCluster
 import CephEncoding
 import ClusterArchive
 import MonitorStore
 import NIOConcurrencyHelpers
 import NIOCore
+import NIOHTTP1
 import NIOPosix
 import StatusPage
 import WebPort

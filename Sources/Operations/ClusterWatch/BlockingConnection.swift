@@ -90,7 +90,7 @@ final class BlockingConnection {
             throw WebhookError("cannot create an OpenSSL session")
         }
         self.session = session
-        var address = in6_addr()
+        var address = [UInt8](repeating: 0, count: MemoryLayout<in6_addr>.size)
         let isAddress = inet_pton(AF_INET, host, &address) == 1 || inet_pton(AF_INET6, host, &address) == 1
         if isAddress {
             X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(session), host)

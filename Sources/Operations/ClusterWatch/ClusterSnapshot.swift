@@ -3,6 +3,7 @@ import CephCommon
 import CephEncoding
 import CephPlacement
 import Monitor
+import MonitorServices
 import MonitorStore
 import NIOCore
 import StoreContents

@@ -1,3 +1,4 @@
+import CephCluster
 import CephCommon
 import CephEncoding
 import ClusterArchive
@@ -5,6 +6,7 @@ import FoundationEssentials
 import NIOConcurrencyHelpers
 import NIOCore
 import StatusPage
+import StoreModel
 
 /// The follower's progress, shared between threads.
 final class FollowerStatus: Sendable {

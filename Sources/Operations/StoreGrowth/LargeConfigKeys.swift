@@ -1,5 +1,6 @@
 import CephCommon
 import MonitorStore
+import ToolAdvice
 
 /// Finds the owner of the config keys that fill a store.
 enum LargeConfigKeys {

@@ -5,6 +5,7 @@ import CephEncoding
 import NIOCore
 import StoreContents
 import StoreModel
+import ToolAdvice
 
 /// Finds the sender whose entries make the cluster log large.
 struct LogFlood {

@@ -1,8 +1,11 @@
+import CephCluster
 import CephCommon
 import CephEncoding
 import CephPlacement
+import ConsensusTypes
 import Monitor
 import MonitorServices
+import StoreContents
 import StoreModel
 import ToolAdvice
 

@@ -3,6 +3,7 @@ import CephCommon
 import CephEncoding
 import NIOCore
 import StoreModel
+import ToolAdvice
 
 /// The values in the Paxos log, by their owners. Monitors keep the last 500 to 750 versions regardless of their size.
 struct PaxosLogContents {

@@ -1,6 +1,8 @@
 import CephCluster
 import CephCommon
+import ConsensusTypes
 import MonitorServices
+import ToolAdvice
 
 /// The stored versions of one service or of Paxos, and what keeps the oldest of them.
 package struct ServiceVersions: Sendable {

@@ -1,3 +1,5 @@
+import ByteText
+import CephCommon
 import CephPlacement
 import FoundationEssentials
 import Messenger

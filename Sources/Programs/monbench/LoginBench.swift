@@ -1,6 +1,8 @@
 import ArgumentParser
+import ByteText
 import DatabaseReader
 import Messenger
+import NIOCore
 import NIOPosix
 
 /// `monbench logins`: measures the authentication of many clients.

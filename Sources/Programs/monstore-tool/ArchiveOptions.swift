@@ -6,6 +6,7 @@ import ClusterWatch
 import Consensus
 import FoundationEssentials
 import MonitorStore
+import StoreContents
 import StoreHistory
 import SystemSupport
 

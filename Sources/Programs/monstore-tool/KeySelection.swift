@@ -2,6 +2,8 @@ import ArgumentParser
 import CephCommands
 import CephEncoding
 import MonitorStore
+import NIOCore
+import StoreContents
 import SystemSupport
 import ToolAdvice
 

@@ -2,6 +2,7 @@ import ArgumentParser
 import BuildIdentity
 import Glibc
 import Monitor
+import MonitorStore
 import SystemSupport
 
 @main

@@ -2,6 +2,8 @@ import CephCommon
 import CephEncoding
 import CephTypes
 import MonitorStore
+import NIOCore
+import StoreContents
 import StoreHistory
 
 /// One operation of a Paxos version, without its value.

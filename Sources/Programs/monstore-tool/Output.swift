@@ -2,6 +2,7 @@ import ArgumentParser
 import ByteText
 import CephCommon
 import CephEncoding
+import CephTypes
 import FoundationEssentials
 import SystemSupport
 

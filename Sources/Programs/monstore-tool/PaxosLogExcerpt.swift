@@ -1,6 +1,7 @@
 import CephCommon
 import CephEncoding
 import MonitorStore
+import NIOCore
 
 /// The versions of the Paxos log that lie in a range, and have an operation on the selected keys.
 struct PaxosLogExcerpt {

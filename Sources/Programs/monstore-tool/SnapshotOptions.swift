@@ -1,5 +1,6 @@
 import CephEncoding
 import ClusterArchive
+import StoreContents
 import StoreHistory
 import SystemSupport
 

@@ -2,6 +2,8 @@ import ArgumentParser
 import ByteText
 import CephCluster
 import CephCommands
+import CephCommon
+import CephEncoding
 import SystemSupport
 import ToolAdvice
 

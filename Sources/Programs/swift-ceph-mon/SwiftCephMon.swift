@@ -1,5 +1,6 @@
 import Glibc
 import MonitorDaemon
+import Synchronization
 import SystemSupport
 
 /// The daemon, with `ceph-mon`'s command line.

@@ -2,6 +2,7 @@ import ByteText
 import CephEncoding
 import MonitorStore
 import NIOCore
+import StoreContents
 import SystemSupport
 import ToolAdvice
 

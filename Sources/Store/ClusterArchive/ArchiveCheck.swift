@@ -1,6 +1,7 @@
 import CephEncoding
 import MonitorStore
 import StoreCheck
+import StoreContents
 import ToolAdvice
 
 extension Archive {

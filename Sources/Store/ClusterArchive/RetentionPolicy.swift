@@ -1,5 +1,6 @@
 import CephEncoding
 import MonitorStore
+import NIOCore
 import SystemSupport
 
 /// The ages, in seconds, up to which an archive keeps states, or a backup its snapshots. Events are kept forever.

@@ -1,6 +1,7 @@
 import CephEncoding
 import MonitorStore
 import NIOCore
+import SystemPackage
 import SystemSupport
 
 /// Reads the frames of a segment, of its tail, or of a snapshot.

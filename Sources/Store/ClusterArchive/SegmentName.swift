@@ -1,5 +1,6 @@
 import CephEncoding
 import MonitorStore
+import StoreContents
 import SystemSupport
 
 /// The names of a segment's files, such as `000012-2026-12-24T081452Z.zst`.

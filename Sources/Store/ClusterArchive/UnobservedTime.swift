@@ -1,4 +1,5 @@
 import CephEncoding
+import StoreContents
 import StoreHistory
 
 /// A time in which nothing shows that the monitors had a quorum.

@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import CephPlacement
 import StoreModel
 
 extension MonMap {

@@ -1,4 +1,5 @@
 import Glibc
+import SystemPackage
 import SystemSupport
 
 /// Uninitialised memory that grows on demand and is reused, so that a scan allocates nothing per entry.

@@ -1,3 +1,4 @@
+import ByteText
 import DatabaseReader
 import Glibc
 import Synchronization

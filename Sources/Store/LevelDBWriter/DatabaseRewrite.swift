@@ -1,4 +1,5 @@
 import DatabaseReader
+import SystemPackage
 import SystemSupport
 
 /// Compacts an entire LevelDB database that no process has open, by reading it once in key order and writing

@@ -1,3 +1,4 @@
+import SystemPackage
 import SystemSupport
 
 /// Copies and reads of a closed database's files, which need not be intact.

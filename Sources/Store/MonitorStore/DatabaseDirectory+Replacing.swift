@@ -1,3 +1,4 @@
+import ByteText
 import CLinux
 import Glibc
 import LevelDBWriter

@@ -1,4 +1,5 @@
 import DatabaseReader
+import SystemPackage
 import SystemSupport
 
 /// The files in a database directory.

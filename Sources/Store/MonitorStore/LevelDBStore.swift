@@ -1,4 +1,5 @@
 import CLevelDB
+import CephCommon
 import CephEncoding
 import NIOCore
 

@@ -1,3 +1,4 @@
+import DatabaseReader
 import Synchronization
 
 /// Keeps a LevelDB database writable after a compaction has met an unreadable block.

@@ -1,6 +1,7 @@
 import ByteText
 import DatabaseReader
 import Glibc
+import SystemPackage
 import SystemSupport
 import ToolAdvice
 

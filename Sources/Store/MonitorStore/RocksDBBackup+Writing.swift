@@ -1,3 +1,4 @@
+import ByteText
 import CRocksDBFiles
 import DatabaseReader
 import SystemSupport

@@ -1,5 +1,6 @@
 import CRocksDB
 import CephEncoding
+import DatabaseReader
 
 /// The steps that let the RocksDB library open every database that ``SnapshotStore`` reads.
 struct RocksDBOpening {

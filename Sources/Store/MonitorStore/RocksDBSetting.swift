@@ -1,3 +1,5 @@
+import ByteText
+
 /// One entry of `mon_rocksdb_options`, such as `write_buffer_size=4M`.
 ///
 /// The RocksDB in `ceph-mon` may be older than the linked library, and is built with fewer algorithms. It refuses some files that

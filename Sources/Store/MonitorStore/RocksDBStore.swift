@@ -1,5 +1,6 @@
 import CRocksDB
 import CRocksDBFiles
+import CephCommon
 import CephEncoding
 import NIOCore
 

@@ -1,3 +1,4 @@
+import SystemPackage
 import SystemSupport
 
 /// The free space that backups, archives and scratch copies may use. A monitor may be on the same file system, also in a container

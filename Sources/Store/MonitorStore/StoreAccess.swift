@@ -1,5 +1,6 @@
 import CLinux
 import Glibc
+import SystemPackage
 import SystemSupport
 
 /// The owner and modes of a store. The monitor runs as that owner, while its tools usually run as root.

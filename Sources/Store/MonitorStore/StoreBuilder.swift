@@ -1,5 +1,6 @@
 import DatabaseReader
 import LevelDBWriter
+import SystemPackage
 import SystemSupport
 
 /// Builds a LevelDB database from keys in ascending order. Nothing has to be logged or sorted, so this is

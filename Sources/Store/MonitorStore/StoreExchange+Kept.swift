@@ -1,3 +1,4 @@
+import DatabaseReader
 import SystemSupport
 
 /// The databases that exchanges keep, and new databases that are made from existing files.

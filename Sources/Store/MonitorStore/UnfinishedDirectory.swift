@@ -1,3 +1,4 @@
+import SystemPackage
 import SystemSupport
 
 /// The directory of a new database, which has a temporary name until the database is complete.

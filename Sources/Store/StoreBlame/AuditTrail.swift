@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import StoreContents
 import StoreHistory
 import StoreModel
 

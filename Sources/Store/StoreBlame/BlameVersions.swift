@@ -2,6 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephPlacement
+import CephTypes
 import NIOCore
 import StoreContents
 import StoreHistory

@@ -2,8 +2,10 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import ClusterFounding
+import DatabaseReader
 import MonitorStore
 import NIOCore
+import StoreContents
 
 /// A read-only consistency check of a monitor store, comparable to fsck.
 ///

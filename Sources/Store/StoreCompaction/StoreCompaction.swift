@@ -1,5 +1,6 @@
 import ByteText
 import CephCommon
+import DatabaseReader
 import MonitorStore
 import SystemSupport
 

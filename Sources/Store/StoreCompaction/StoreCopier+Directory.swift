@@ -1,6 +1,7 @@
 import DatabaseReader
 import Glibc
 import MonitorStore
+import SystemPackage
 import SystemSupport
 
 extension StoreCopier {

@@ -1,5 +1,6 @@
 import CephCommon
 import MonitorStore
+import SystemPackage
 import SystemSupport
 
 /// Copies keys in order to a new database.

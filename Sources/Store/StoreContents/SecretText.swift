@@ -1,3 +1,4 @@
+import ByteText
 import CephCluster
 
 /// Masks secrets that the store contains, but that must not be shown.

@@ -1,6 +1,8 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import NIOCore
+import StoreContents
 import StoreModel
 
 /// Entities, their capabilities, and the rotation of keys. The keys themselves are never shown.

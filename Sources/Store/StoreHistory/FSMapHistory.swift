@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import CephTypes
 
 extension FSMap: HistoryMap {
     /// Each file system has the time of its own last change.

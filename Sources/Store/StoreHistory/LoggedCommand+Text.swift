@@ -1,6 +1,7 @@
 import ByteText
 import CephCluster
 import CephCommands
+import CephCommon
 import CephEncoding
 import StoreContents
 

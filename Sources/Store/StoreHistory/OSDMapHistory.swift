@@ -1,6 +1,8 @@
 import CephCommon
 import CephEncoding
 import CephPlacement
+import NIOCore
+import StoreContents
 import StoreModel
 
 /// The OSD map, epoch by epoch. Epochs are built from incrementals; if one is missing, the full map is used instead.

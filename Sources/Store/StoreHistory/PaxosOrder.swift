@@ -3,6 +3,7 @@ import CephCommon
 import CephEncoding
 import CephPlacement
 import NIOCore
+import StoreContents
 import StoreModel
 
 /// The Paxos version that committed each version of a service, and its approximate time, as far back as the

@@ -2,6 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephPlacement
+import StoreContents
 import StoreModel
 
 /// The history of a cluster, from the versions in its monitor's store, with all services merged in time order.

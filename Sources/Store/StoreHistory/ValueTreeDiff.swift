@@ -1,3 +1,4 @@
+import ByteText
 import CephCommon
 
 /// One difference between two dumps.

@@ -2,6 +2,7 @@ import ByteText
 import CephCluster
 import CephEncoding
 import CephPlacement
+import CephTypes
 import StoreContents
 
 /// Finds removed file systems, and changed settings of the remaining ones.

@@ -1,3 +1,5 @@
+import CephCluster
+import CephCommon
 import CephEncoding
 import StoreContents
 

@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephPlacement
+import CephTypes
 import NIOCore
 import StoreContents
 import StoreHistory

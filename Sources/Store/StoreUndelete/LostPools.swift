@@ -1,6 +1,7 @@
 import CephEncoding
 import CephPlacement
 import StoreContents
+import StoreHistory
 
 /// Finds removed pools, and changed settings of the remaining ones.
 enum LostPools {

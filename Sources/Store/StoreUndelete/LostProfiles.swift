@@ -1,5 +1,6 @@
 import CephEncoding
 import CephPlacement
+import StoreHistory
 
 /// Finds changed or removed erasure code profiles.
 enum LostProfiles {

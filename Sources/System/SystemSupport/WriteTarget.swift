@@ -1,4 +1,5 @@
 import Glibc
+import SystemPackage
 
 /// What a path leads to, for a program that is about to write it.
 ///

@@ -1,10 +1,12 @@
 import ArgumentParser
+import CephCommands
 import CephEncoding
 import CephPlacement
 import Monitor
 import MonitorHarness
 import MonitorStore
 import NIOCore
+import TestClusters
 
 /// `mapbench ask`: measures a monitor's CPU time for new epochs and replies with a large osdmap.
 struct Ask: ParsableCommand {

@@ -2,6 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephPlacement
+import ConsensusTypes
 import Monitor
 import MonitorHarness
 import MonitorStore

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CTCMalloc  // the daemon's allocator
+import CephCommon
 import CephEncoding
 import CephPlacement
 import Foundation

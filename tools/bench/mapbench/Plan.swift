@@ -1,8 +1,10 @@
 import ArgumentParser
+import CephCommon
 import CephEncoding
 import CephPlacement
 import ClusterPlan
 import Foundation
+import NIOCore
 
 extension MapBench {
     struct MakeStatistics: ParsableCommand {

@@ -1,4 +1,5 @@
 import CephCommands
+import CephCommon
 import CephEncoding
 import CephPlacement
 import Monitor

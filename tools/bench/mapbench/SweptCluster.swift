@@ -3,6 +3,7 @@ import CephCommands
 import CephCommon
 import CephEncoding
 import CephPlacement
+import Consensus
 import ConsensusTypes
 import Monitor
 import MonitorHarness

@@ -2,6 +2,7 @@ import ArgumentParser
 import Foundation
 import MonitorHarness
 import MonitorStore
+import StoreCheck
 
 /// `monfuzz repairs`: corrupts real stores, repairs them, and checks the result.
 struct FuzzRepairs: ParsableCommand {

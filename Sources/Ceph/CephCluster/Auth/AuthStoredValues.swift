@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 
 /// The value stored under a version number in prefix `auth`: the changes of one commit.

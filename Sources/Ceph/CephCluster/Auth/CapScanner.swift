@@ -1,3 +1,5 @@
+import ByteText
+
 /// A scanner for capability strings. Each function either consumes its token or fails without consuming input.
 /// Alternatives are tried in order without later backtracking, as in the parsing expression grammars that Ceph writes
 /// with Boost Spirit.

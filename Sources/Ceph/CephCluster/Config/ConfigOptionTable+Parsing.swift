@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 
 /// Parses the option tables in `Options/`. They are text, which compiles and loads faster than 2,000 calls. A

@@ -1,4 +1,5 @@
 import CephCommon
+import CephEncoding
 
 extension MonMap {
     /// The health checks for the map itself (`MonMap::check_health`).

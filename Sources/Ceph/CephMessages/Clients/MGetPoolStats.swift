@@ -1,3 +1,4 @@
+import CephCluster
 import CephEncoding
 
 /// Requests the usage statistics of pools (src/messages/MGetPoolStats.h).

@@ -1,3 +1,4 @@
+import CephCluster
 import CephEncoding
 
 /// Requests osdmaps that the sender lacks (src/messages/MMonGetOSDMap.h).

@@ -1,3 +1,4 @@
+import CephCluster
 import CephEncoding
 
 /// Requests the oldest and newest versions of a map (src/messages/MMonGetVersion.h).

@@ -1,3 +1,4 @@
+import CephCluster
 import CephEncoding
 
 /// Requests the capacity and usage of the cluster or of one pool (src/messages/MStatfs.h).

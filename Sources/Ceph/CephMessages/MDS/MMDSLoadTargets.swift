@@ -1,3 +1,4 @@
+import CephCluster
 import CephEncoding
 
 /// The ranks to which an MDS may export subtrees (src/messages/MMDSLoadTargets.h).

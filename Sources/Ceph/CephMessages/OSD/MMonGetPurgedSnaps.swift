@@ -1,3 +1,4 @@
+import CephCluster
 import CephEncoding
 
 /// Requests the snapshots that were purged in a range of epochs. An OSD does this periodically, to check that

@@ -1,3 +1,4 @@
+import CephCluster
 import CephEncoding
 
 /// An OSD's request to raise its `up_thru`, so that the PGs it has peered can become active

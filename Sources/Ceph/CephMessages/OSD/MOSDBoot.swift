@@ -1,3 +1,4 @@
+import CephCluster
 import CephEncoding
 
 /// An OSD's request to be marked up (src/messages/MOSDBoot.h).

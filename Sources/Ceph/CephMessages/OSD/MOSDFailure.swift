@@ -1,3 +1,4 @@
+import CephCluster
 import CephEncoding
 
 /// An OSD's report that another OSD has stopped responding, or has recovered (src/messages/MOSDFailure.h).

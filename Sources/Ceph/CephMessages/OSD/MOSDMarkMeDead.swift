@@ -1,3 +1,4 @@
+import CephCluster
 import CephEncoding
 
 /// An OSD's confirmation that it has stopped serving requests after being marked down

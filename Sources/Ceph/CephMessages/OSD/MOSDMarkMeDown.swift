@@ -1,3 +1,4 @@
+import CephCluster
 import CephEncoding
 
 /// An OSD's request to be marked down because it is shutting down (src/messages/MOSDMarkMeDown.h).

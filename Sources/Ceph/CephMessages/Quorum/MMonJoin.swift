@@ -1,3 +1,4 @@
+import CephCluster
 import CephEncoding
 
 /// A monitor's request to be added to the monmap (src/messages/MMonJoin.h).

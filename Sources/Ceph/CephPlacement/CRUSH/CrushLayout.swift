@@ -1,3 +1,5 @@
+import CephEncoding
+
 /// A bucket in the mapper's layout: fixed size, offsets into flat arrays.
 struct CrushFlatBucket {
     /// The bucket's algorithm; 0 for an empty slot.

@@ -1,3 +1,5 @@
+import CephEncoding
+
 /// An index from each item to its parent bucket.
 ///
 /// ``CrushMap/parent(of:)`` scans all buckets on each call, which is too slow when thousands of OSDs fail at

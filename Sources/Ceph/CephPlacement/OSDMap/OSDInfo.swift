@@ -1,5 +1,6 @@
 import CephCommon
 import CephEncoding
+import NIOCore
 
 /// `osd_info_t`: the epochs in which an OSD was up (src/osd/OSDMap.h). On the wire: version u8 (1), six u32.
 public struct OSDInfo: Hashable, Sendable {

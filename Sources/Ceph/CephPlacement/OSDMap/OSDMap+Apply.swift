@@ -1,4 +1,5 @@
 import CephEncoding
+import NIOCore
 
 /// The reason why an incremental cannot be applied to a map.
 public enum OSDMapApplyError: Error, Equatable, Sendable {

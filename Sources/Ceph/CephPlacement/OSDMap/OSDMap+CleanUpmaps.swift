@@ -1,4 +1,5 @@
 import CephEncoding
+import NIOCore
 
 // Upmaps (`pg_upmap`, `pg_upmap_items`, `pg_upmap_primaries`) can become invalid when the CRUSH hierarchy or
 // the pools change. Each commit removes those that are no longer valid (`OSDMap::check_pg_upmaps`,

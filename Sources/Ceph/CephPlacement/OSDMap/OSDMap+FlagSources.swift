@@ -1,3 +1,5 @@
+import CephEncoding
+
 extension OSDMap {
     /// The place in which a flag such as `noout` is set for an OSD.
     package enum FlagSource {

@@ -1,5 +1,6 @@
 import CephCommon
 import CephEncoding
+import NIOCore
 
 /// `osd_xinfo_t`: extended information about an OSD (src/osd/OSDMap.h).
 public struct OSDXInfo: Hashable, Sendable {

@@ -1,3 +1,4 @@
+import CephEncoding
 import NIOCore
 
 /// Judges the peer of a full socket by its progress. The size of a backlog alone closes no session.

@@ -1,3 +1,4 @@
+import CephEncoding
 import NIOCore
 
 /// Limits on unauthenticated peers: they may send few bytes and must authenticate quickly.

@@ -3,6 +3,7 @@ import CephCluster
 import CephEncoding
 import CephMessages
 import Glibc
+import NIOConcurrencyHelpers
 import NIOCore
 
 // Finding a monitor, and handling its messages.

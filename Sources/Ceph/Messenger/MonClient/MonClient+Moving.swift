@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import NIOConcurrencyHelpers
 
 // Leaving msgr v1, which is never encrypted.
 

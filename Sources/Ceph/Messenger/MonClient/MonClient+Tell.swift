@@ -1,4 +1,5 @@
 import CephAuth
+import CephCluster
 import CephEncoding
 import CephMessages
 import NIOConcurrencyHelpers

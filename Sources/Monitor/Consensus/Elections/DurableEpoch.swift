@@ -1,3 +1,4 @@
+import ConsensusTypes
 import StoreModel
 
 /// The election epoch in the store. Each sync delays an election, so only the epochs that a message depends on are synced.

@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import NIOCore
 
 /// How a monitor responds to a proposal under each election strategy (`ElectionLogic::propose_*_handler`).

@@ -1,3 +1,6 @@
+import CephCluster
+import ConsensusTypes
+
 /// Decides how long a voter waits for better candidates, and a candidate for further votes.
 ///
 /// Neither waits for a monitor that ``PeerWatch`` has given up. A running monitor that is left out causes another election, in

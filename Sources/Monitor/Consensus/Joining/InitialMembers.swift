@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 
 /// Edits a new cluster's monmap (epoch 0) until the first quorum commits it.
 struct InitialMembers: MemberComponent {

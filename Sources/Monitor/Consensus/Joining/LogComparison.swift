@@ -1,6 +1,7 @@
 import CephCommon
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import StoreModel
 
 /// Finds out whether a peer has committed the same Paxos values as this monitor.

@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 
 /// This monitor's entry in the monmap: its rank, name and addresses.
 package final class OwnMonMapEntry: MemberComponent {

@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import StoreModel
 
 /// Chooses the peer from which a monitor with a corrupt store may copy a new one.

@@ -1,4 +1,6 @@
 import CephCommon
+import CephEncoding
+import ConsensusTypes
 import ToolAdvice
 
 /// How far a store sync has come. The provider does not announce the total.

@@ -1,5 +1,8 @@
+import CephCluster
 import CephEncoding
 import CephMessages
+import ConsensusTypes
+import NIOCore
 
 /// Ceph's lease messages. In every quorum they end a peon's recovery and drive Ceph's timeouts. Only in a quorum that
 /// cannot confirm reads (``ReadBarrier``) do they permit reads, and such leases must expire before a newer quorum commits:

@@ -1,4 +1,5 @@
 import CephCommon
+import ConsensusTypes
 import StoreModel
 
 /// Ceph's counters under `paxos` in `perf dump` (src/mon/Paxos.cc).

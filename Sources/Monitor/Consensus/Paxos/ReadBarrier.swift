@@ -1,3 +1,4 @@
+import CephCluster
 import ConsensusTypes
 import DequeModule
 

@@ -1,4 +1,5 @@
 import CephEncoding
+import ConsensusTypes
 
 /// Decides when to stop waiting for another monitor: for its heartbeats in a quorum, and for its part in an election.
 ///

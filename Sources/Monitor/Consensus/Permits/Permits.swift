@@ -1,3 +1,6 @@
+import CephCluster
+import ConsensusTypes
+
 /// Permits to leave the quorum voluntarily, because of a slow disk or to replace a store.
 ///
 /// A monitor cannot know whether it is the only one with a fault. The leader sees all requests, and grants a permit

@@ -1,3 +1,6 @@
+import CephCluster
+import ConsensusTypes
+
 /// The reason why a store cannot be replaced now.
 package enum RepairObstacle {
     /// The size of a copy is not known yet.

@@ -1,3 +1,5 @@
+import CephCluster
+import ConsensusTypes
 import StoreModel
 
 /// An unreadable part of the store that the monitor has not needed: a compaction, a scrub, a peer's copy or the start has met it.

@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import StoreModel
 
 /// Compares the stores of the quorum's members, one part at a time.

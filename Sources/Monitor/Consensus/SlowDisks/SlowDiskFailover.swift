@@ -1,3 +1,5 @@
+import CephCluster
+import ConsensusTypes
 import StoreModel
 
 /// Takes this monitor out of the quorum while its disk is steadily far slower than those of a majority, because every commit

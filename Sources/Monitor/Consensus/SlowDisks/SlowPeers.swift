@@ -1,3 +1,6 @@
+import CephCluster
+import ConsensusTypes
+
 /// The healthy monitors' side of ``SlowDiskFailover``: tracks the peers that have left, and lets them stay away.
 final class SlowPeers: MemberComponent {
     /// A peer repeats its report four times per second while it is away.

@@ -1,7 +1,9 @@
+import CephCluster
 import CephCommands
 import CephCommon
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import MonitorServices
 import NIOCore
 

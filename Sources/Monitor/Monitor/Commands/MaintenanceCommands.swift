@@ -1,6 +1,10 @@
+import CephCluster
 import CephCommands
 import CephCommon
 import CephEncoding
+import CephPlacement
+import Consensus
+import ConsensusTypes
 import MonitorServices
 import NIOCore
 

@@ -1,5 +1,6 @@
 import CephCommon
 import CephEncoding
+import Consensus
 import MonitorServices
 
 /// Summaries of the cluster, for commands, health checks and managers.

@@ -1,6 +1,8 @@
 import CephCommands
 import CephCommon
 import CephEncoding
+import Consensus
+import ConsensusTypes
 import MonitorServices
 import NIOCore
 import StoreModel

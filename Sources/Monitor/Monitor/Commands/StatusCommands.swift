@@ -1,6 +1,8 @@
 import CephCommands
 import CephCommon
 import CephEncoding
+import CephPlacement
+import ConsensusTypes
 import MonitorServices
 import NIOCore
 

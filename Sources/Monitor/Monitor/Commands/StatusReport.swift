@@ -2,6 +2,9 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
+import CephPlacement
+import Consensus
+import ConsensusTypes
 import MonitorServices
 
 /// Writes the output of `ceph status` (`Monitor::get_cluster_status`), `quorum_status`, `mon_status` and

@@ -1,6 +1,8 @@
+import CephCluster
 import CephCommands
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import MonitorServices
 import NIOCore
 

@@ -1,6 +1,10 @@
+import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
+import Consensus
+import ConsensusTypes
+import MonitorServices
 import NIOCore
 
 /// Reports of counters, options and slow requests.

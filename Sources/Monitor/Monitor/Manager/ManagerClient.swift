@@ -5,6 +5,7 @@ import CephEncoding
 import CephMessages
 import Consensus
 import ConsensusTypes
+import MonitorServices
 import NIOCore
 
 /// The monitor's own session with the active manager (src/mgr/MgrClient.cc). It carries reports of the

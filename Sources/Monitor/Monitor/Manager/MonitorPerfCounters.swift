@@ -1,5 +1,8 @@
+import CephCluster
 import CephCommon
+import CephEncoding
 import CephPlacement
+import Consensus
 import MonitorServices
 
 /// The monitor's own counters, and those of the cluster while it is in a quorum (src/mon/Monitor.cc).

@@ -1,4 +1,7 @@
+import CephCluster
 import CephCommon
+import Consensus
+import ConsensusTypes
 import MonitorServices
 
 extension Monitor {

@@ -2,6 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephPlacement
+import MonitorServices
 import NIOCore
 
 /// The committed state of a ``MonitorSandbox`` at one moment.

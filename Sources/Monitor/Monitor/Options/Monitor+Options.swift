@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import ConsensusTypes
 import MonitorServices
 
 extension Monitor {

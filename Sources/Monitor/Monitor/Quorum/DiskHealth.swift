@@ -1,6 +1,8 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import Consensus
+import ConsensusTypes
 import MonitorServices
 import StoreModel
 import ToolAdvice

@@ -1,5 +1,6 @@
 import CephCommon
 import CephEncoding
+import Consensus
 import MonitorServices
 import StoreModel
 import ToolAdvice

@@ -1,3 +1,5 @@
+import CephAuth
+import CephCluster
 import CephCommon
 import CephEncoding
 import Consensus

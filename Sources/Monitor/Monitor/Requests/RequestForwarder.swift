@@ -1,6 +1,9 @@
+import CephCluster
 import CephCommands
 import CephEncoding
 import CephMessages
+import Consensus
+import ConsensusTypes
 import DequeModule
 import MonitorServices
 import NIOCore

@@ -1,3 +1,4 @@
+import CephEncoding
 import Consensus
 import ConsensusTypes
 import DequeModule

@@ -1,5 +1,8 @@
 import CephCluster
 import CephEncoding
+import Consensus
+import ConsensusTypes
+import MonitorServices
 
 /// Creates this monitor's own entries for the cluster log, and numbers them.
 final class ClusterLogWriter: MonitorComponent {

@@ -1,4 +1,7 @@
+import CephCluster
 import CephCommands
+import Consensus
+import ConsensusTypes
 import MonitorServices
 import StoreModel
 

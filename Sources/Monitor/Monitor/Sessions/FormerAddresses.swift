@@ -1,4 +1,6 @@
+import CephCluster
 import CephEncoding
+import ConsensusTypes
 import MonitorServices
 
 /// The addresses that a monitor had before it moved, and the clients that still use them because of an old

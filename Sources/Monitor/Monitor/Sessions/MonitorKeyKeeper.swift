@@ -3,6 +3,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import Consensus
+import ConsensusTypes
 import MonitorServices
 import StoreModel
 

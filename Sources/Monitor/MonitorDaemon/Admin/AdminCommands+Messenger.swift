@@ -1,4 +1,6 @@
 import CephCommands
+import CephCommon
+import Messenger
 import Monitor
 
 /// Commands that show the connections of this process.

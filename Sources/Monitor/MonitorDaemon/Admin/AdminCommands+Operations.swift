@@ -1,4 +1,5 @@
 import Monitor
+import MonitorServices
 
 /// Commands about requests.
 extension AdminCommands {

@@ -1,7 +1,12 @@
+import CephAuth
+import CephCluster
 import CephCommands
 import CephCommon
 import CephEncoding
+import ConsensusTypes
 import Monitor
+import MonitorServices
+import Synchronization
 
 /// Commands about the process.
 extension AdminCommands {

@@ -1,6 +1,10 @@
+import CephCluster
 import CephEncoding
+import CephPlacement
 import Consensus
+import ConsensusTypes
 import Monitor
+import MonitorServices
 import NIOCore
 import StatusPage
 

@@ -1,6 +1,11 @@
+import CephCluster
 import CephCommon
+import CephEncoding
+import Consensus
+import ConsensusTypes
 import Monitor
 import MonitorServices
+import MonitorStore
 import NIOCore
 
 /// The metrics in Prometheus's text format.

@@ -1,3 +1,4 @@
+import ByteText
 import CephCluster
 import CephCommands
 import CephCommon

@@ -1,4 +1,5 @@
 import Monitor
+import NIOHTTP1
 import StatusPage
 import WebPort
 

@@ -1,3 +1,4 @@
+import CephCluster
 import CephCommon
 import CephEncoding
 import DatabaseReader

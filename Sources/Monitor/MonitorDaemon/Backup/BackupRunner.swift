@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import DatabaseReader
 import Dispatch
 import Synchronization
 

@@ -1,6 +1,9 @@
 import CephCommands
 import CephCommon
+import CephEncoding
+import ConsensusTypes
 import Monitor
+import MonitorServices
 
 /// Starts backups and cleanups on request and at their intervals. Used only on the monitor's loop.
 final class BackupSchedule {

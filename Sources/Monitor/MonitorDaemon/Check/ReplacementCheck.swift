@@ -1,17 +1,20 @@
 import CephAuth
 import CephCluster
 import CephEncoding
+import CephInstallation
 import CephMessages
 import Consensus
 import ConsensusTypes
 import Messenger
 import Monitor
+import MonitorServices
 import MonitorStore
 import NIOCore
 import NIOPosix
 import StoreCheck
 import SystemSupport
 import ToolAdvice
+import WebPort
 
 /// `--check`: takes the steps of a start on a snapshot of the store, which may belong to a running monitor.
 struct ReplacementCheck {

@@ -1,5 +1,6 @@
 import BuildIdentity
 import CCrashReport
+import CephCluster
 import CephCommon
 import CephEncoding
 import FoundationEssentials

@@ -1,4 +1,5 @@
 import CephCluster
+import ConsensusTypes
 import Monitor
 import SystemSupport
 

@@ -2,6 +2,7 @@ import CCompression
 import CephCluster
 import CephCommon
 import CephEncoding
+import ConsensusTypes
 import Dispatch
 import Glibc
 import NIOConcurrencyHelpers
@@ -124,8 +125,8 @@ final class Graylog: Sendable {
     }
 
     private func send(_ datagram: [UInt8], to address: NIOCore.SocketAddress) {
+        guard let socket = sockets[address.protocol.rawValue] else { return }
         address.withSockAddr { target, size in
-            guard let socket = sockets[Int32(target.pointee.sa_family)] else { return }
             let flags = Int32(MSG_NOSIGNAL) | Int32(MSG_DONTWAIT)
             _ = sendto(socket.rawValue, datagram, datagram.count, flags, target, socklen_t(size))
         }

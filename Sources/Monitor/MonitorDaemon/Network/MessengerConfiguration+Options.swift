@@ -1,4 +1,5 @@
 import CephCluster
+import CephEncoding
 import Messenger
 import Monitor
 import MonitorServices

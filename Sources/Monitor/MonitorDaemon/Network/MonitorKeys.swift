@@ -2,6 +2,7 @@ import CephAuth
 import CephCluster
 import CephEncoding
 import Monitor
+import MonitorServices
 import NIOConcurrencyHelpers
 import NIOCore
 

@@ -1,7 +1,10 @@
 import CephAuth
 import CephCluster
 import CephEncoding
+import Consensus
+import ConsensusTypes
 import Monitor
+import MonitorServices
 import MonitorStore
 import NIOCore
 import NIOPosix

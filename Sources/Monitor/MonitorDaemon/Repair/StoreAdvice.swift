@@ -1,5 +1,6 @@
 import CephEncoding
 import MonitorStore
+import SystemPackage
 import SystemSupport
 import ToolAdvice
 

@@ -1,4 +1,5 @@
 import MonitorStore
+import SystemPackage
 
 extension StoreError {
     /// This error with the kind that starts a self-repair. The `errno` stays, so an I/O error still proves no corruption.

@@ -1,4 +1,6 @@
+import ByteText
 import CephCluster
+import CephEncoding
 import Messenger
 import NIOCore
 import SystemSupport

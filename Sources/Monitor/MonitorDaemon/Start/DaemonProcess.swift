@@ -1,5 +1,6 @@
 import BuildIdentity
 import CephCluster
+import CephCommon
 import CephEncoding
 import FoundationEssentials
 import Glibc

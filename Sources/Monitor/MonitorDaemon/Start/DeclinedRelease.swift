@@ -1,5 +1,7 @@
 import CephCluster
+import CephCommon
 import CephEncoding
+import CephInstallation
 import Monitor
 import MonitorServices
 import SystemSupport

@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import CephInstallation
 import ClusterFounding
 import Messenger
 import Monitor

@@ -1,4 +1,6 @@
 import BuildIdentity
+import CephCluster
+import CephCommon
 import CephInstallation
 import Glibc
 import Monitor

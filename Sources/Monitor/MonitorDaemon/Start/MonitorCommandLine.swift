@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommands
 import CephEncoding
 
 /// `ceph-mon`'s command line (src/ceph_mon.cc, src/common/ceph_argparse.cc).

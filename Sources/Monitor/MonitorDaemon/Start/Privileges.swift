@@ -1,4 +1,6 @@
+import ByteText
 import CCrashReport
+import CephCluster
 import Glibc
 import Monitor
 import SystemPackage

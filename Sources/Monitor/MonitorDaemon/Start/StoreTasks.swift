@@ -2,7 +2,9 @@ import CephAuth
 import CephCluster
 import CephCommon
 import CephEncoding
+import CephInstallation
 import CephPlacement
+import DatabaseReader
 import Monitor
 import MonitorServices
 import MonitorStore

@@ -1,3 +1,4 @@
+import Consensus
 import Messenger
 import NIOConcurrencyHelpers
 import NIOCore

@@ -1,5 +1,6 @@
 import CephCluster
 import CephCommands
+import CephCommon
 import CephEncoding
 
 /// Commands that show keys and capabilities.

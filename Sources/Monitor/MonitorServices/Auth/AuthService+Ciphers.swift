@@ -3,6 +3,7 @@ import CephCluster
 import CephCommands
 import CephCommon
 import CephEncoding
+import ConsensusTypes
 
 /// Cipher selection for cephx keys, since 19.2.6 and 20.2.4.
 extension AuthService {

@@ -1,5 +1,8 @@
+import CephAuth
 import CephCluster
 import CephCommon
+import CephEncoding
+import ConsensusTypes
 
 extension AuthService {
     /// The health checks for the keys.

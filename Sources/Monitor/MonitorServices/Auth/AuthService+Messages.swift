@@ -1,6 +1,7 @@
 import CephAuth
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import NIOCore
 
 /// Clients of msgr v1, and those of v2 that renew their tickets, authenticate by messages (`prep_auth`).

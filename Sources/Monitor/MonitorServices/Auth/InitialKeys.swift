@@ -1,5 +1,6 @@
 import CephCluster
 import CephCommon
+import CephEncoding
 import ConsensusTypes
 import StoreModel
 

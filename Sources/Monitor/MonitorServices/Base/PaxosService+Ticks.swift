@@ -1,3 +1,5 @@
+import ConsensusTypes
+
 /// Makes up for the leader's ticks that a proposal has prevented.
 ///
 /// A tick cannot change a service that is proposing. Ceph waits for the next tick, because its services are

@@ -1,4 +1,5 @@
 import CephCommon
+import ConsensusTypes
 import StoreModel
 
 /// Removes old versions that ``PaxosService/trimTarget()`` does not need any more.

@@ -1,4 +1,5 @@
 import CephEncoding
+import ConsensusTypes
 
 /// Decides when a service's next version is due. Ceph proposes at most one version per
 /// `paxos_propose_interval`, a second by default, for any cluster size. Here the interval adapts to the cost

@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 
 /// Behavior that came with point releases. All of 20.2 has it, unless a version of that branch is named.

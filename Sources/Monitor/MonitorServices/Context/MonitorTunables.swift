@@ -1,3 +1,4 @@
+import CephCluster
 import ConsensusTypes
 
 /// The cached options of consensus, and those that the rest of the monitor reads often.

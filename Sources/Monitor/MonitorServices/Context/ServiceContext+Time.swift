@@ -1,4 +1,5 @@
 import CephEncoding
+import ConsensusTypes
 
 /// The times by which a leader makes lasting decisions. Its own clock may be the one that is wrong.
 extension ServiceContext {

@@ -1,7 +1,9 @@
+import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
+import ConsensusTypes
 
 /// Each monitor's checks of itself (`check_member_health`), and the leader's checks of the quorum
 /// (`check_leader_health`).

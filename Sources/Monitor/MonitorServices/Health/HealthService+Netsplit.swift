@@ -1,6 +1,8 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import CephPlacement
+import ConsensusTypes
 
 /// Detects monitors, or whole CRUSH locations, that cannot reach each other although the leader may reach both
 /// (`HealthMonitor::check_netsplit`).

@@ -3,6 +3,7 @@ import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
+import ConsensusTypes
 import NIOCore
 import StoreModel
 

@@ -1,5 +1,7 @@
+import CephCluster
 import CephCommon
 import CephEncoding
+import CephPlacement
 
 /// Releases after the newest that swift-ceph-mon implements. Their daemons are served, but only ceph-mon can complete an upgrade.
 package enum UnsupportedRelease {

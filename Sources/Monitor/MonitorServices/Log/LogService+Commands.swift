@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommands
 import CephEncoding
+import ConsensusTypes
 import NIOCore
 
 extension LogService {

@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import ConsensusTypes
 import StoreModel
 
 /// Reads and writes the cluster log lines in the store.

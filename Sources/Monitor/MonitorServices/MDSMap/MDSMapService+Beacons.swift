@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 
 // Messages from MDS daemons (src/mon/MDSMonitor.cc, preprocess_beacon and prepare_beacon).
 

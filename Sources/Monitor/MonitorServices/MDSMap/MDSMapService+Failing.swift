@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import ConsensusTypes
 
 // Removing MDS daemons from the map (src/mon/MDSMonitor.cc, fail_mds_gid and drop_mds).
 

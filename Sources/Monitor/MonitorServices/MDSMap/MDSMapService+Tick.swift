@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import ConsensusTypes
 
 // The leader's regular work on file systems (src/mon/MDSMonitor.cc, tick).
 

@@ -1,4 +1,5 @@
 import CephCluster
+import ConsensusTypes
 
 /// The options of the service for file systems, under Ceph's names.
 struct MDSMapSettings {

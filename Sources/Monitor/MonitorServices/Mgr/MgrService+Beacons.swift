@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 
 /// Beacons, which managers send every two seconds (src/mon/MgrMonitor.cc: `prepare_beacon`).
 extension MgrService {

@@ -1,5 +1,6 @@
 import CephCluster
 import CephCommands
+import CephCommon
 import CephEncoding
 import NIOCore
 

@@ -1,6 +1,8 @@
+import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import NIOCore
 
 /// Subscriptions of managers and their clients: the map whenever it changes, and every few seconds a digest

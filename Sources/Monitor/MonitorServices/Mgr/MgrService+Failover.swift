@@ -1,5 +1,8 @@
+import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 
 /// Replaces the active manager when it fails.
 extension MgrService {

@@ -1,7 +1,9 @@
+import CephCluster
 import CephCommands
 import CephCommon
 import CephEncoding
 import CephPlacement
+import ConsensusTypes
 
 /// Tracks the availability of each pool (`MgrStatMonitor::calc_pool_availability`). The leader counts when the manager
 /// reports, so the result is committed with the report that it comes from, and every member can answer.

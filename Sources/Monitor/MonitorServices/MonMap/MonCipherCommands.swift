@@ -1,5 +1,6 @@
 import CephCluster
 import CephCommands
+import ConsensusTypes
 
 /// `mon set`: chooses the ciphers that cephx uses.
 struct MonCipherCommands: MonMapCommands {

@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommands
 import CephEncoding
+import ConsensusTypes
 
 /// Commands that change how monitors elect their leader.
 struct MonElectionCommands: MonMapCommands {

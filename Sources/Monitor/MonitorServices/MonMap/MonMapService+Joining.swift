@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 
 /// Monitors that ask to be added, or that report a new name or addresses (`MonmapMonitor::prepare_join`).
 extension MonMapService {

@@ -1,6 +1,8 @@
 import CephCluster
 import CephCommands
 import CephEncoding
+import CephPlacement
+import ConsensusTypes
 
 /// Commands that change the monitors and their addresses.
 package struct MonMemberCommands: MonMapCommands {

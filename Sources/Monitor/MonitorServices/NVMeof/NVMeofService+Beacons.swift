@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 
 /// Beacons, which gateways send every second (`prepare_beacon`).
 extension NVMeofService {

@@ -2,6 +2,7 @@ import CephCluster
 import CephCommands
 import CephCommon
 import CephEncoding
+import ConsensusTypes
 
 /// The `nvme-gw` commands.
 extension NVMeofService {

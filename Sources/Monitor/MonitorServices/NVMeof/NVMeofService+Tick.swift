@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import ConsensusTypes
 
 /// The leader's periodic work.
 extension NVMeofService {

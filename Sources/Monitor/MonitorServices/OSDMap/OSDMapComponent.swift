@@ -1,4 +1,5 @@
 import CephCluster
+import CephEncoding
 import CephPlacement
 
 /// A part of ``OSDMapService`` with one responsibility. A component with state of its own is a class that the

@@ -1,5 +1,6 @@
 import CephEncoding
 import CephMessages
+import CephPlacement
 
 // Messages for the OSD map: their senders' rights, and their handlers.
 

@@ -1,6 +1,7 @@
 import CephCommands
 import CephEncoding
 import CephPlacement
+import ConsensusTypes
 
 extension OSDMapService {
     /// Checks that the monitors, and all OSDs that are up, have these features

@@ -1,5 +1,7 @@
+import CephCommon
 import CephEncoding
 import CephPlacement
+import NIOCore
 
 extension OSDMapService {
     /// Restores the order in which the monitor that wrote the store listed the blocklist.

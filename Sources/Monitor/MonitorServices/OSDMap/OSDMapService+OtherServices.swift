@@ -1,4 +1,5 @@
 import CephEncoding
+import CephPlacement
 
 /// The blocklist, for the services that fence their failed daemons.
 protocol OSDBlocklist: WriteableService {

@@ -1,5 +1,8 @@
 import CephCluster
+import CephCommon
 import CephEncoding
+import CephPlacement
+import ConsensusTypes
 
 /// The part of `ceph report` about OSDs (`OSDMonitor::dump_info`).
 extension OSDMapService {

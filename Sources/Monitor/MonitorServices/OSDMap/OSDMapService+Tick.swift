@@ -1,4 +1,6 @@
 import CephEncoding
+import CephPlacement
+import ConsensusTypes
 
 extension OSDMapService {
     /// The leader's periodic work: marks silent OSDs down and down OSDs out, expires blocklist entries, records purged

@@ -1,7 +1,9 @@
+import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
+import ConsensusTypes
 import NIOCore
 import StoreModel
 

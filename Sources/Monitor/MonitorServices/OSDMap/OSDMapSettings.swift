@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephPlacement
+import ConsensusTypes
 
 /// The options of the OSD map's service, in the types that it needs.
 package struct OSDMapSettings {

@@ -1,7 +1,9 @@
+import CephCluster
 import CephCommands
 import CephCommon
 import CephEncoding
 import CephPlacement
+import ConsensusTypes
 import NIOCore
 
 /// Queries that the manager has handled since luminous. Here they serve clusters whose OSDs report to the monitors.

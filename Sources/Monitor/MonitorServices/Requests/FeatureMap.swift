@@ -1,5 +1,6 @@
 import CephCommon
 import CephEncoding
+import CephPlacement
 import NIOCore
 
 /// The number of peers by kind and by features (`FeatureMap` in src/mon/mon_types.h).

@@ -4,6 +4,7 @@ import CephEncoding
 import CephPlacement
 import FoundationEssentials
 import Messenger
+import NIOCore
 
 /// A running daemon to which commands can be sent.
 package struct Daemon: Sendable {

@@ -3,6 +3,7 @@ import CephCommands
 import CephEncoding
 import FoundationEssentials
 import Messenger
+import NIOCore
 
 /// The monmap and the members of the current quorum.
 struct ObservedQuorum {

@@ -1,5 +1,6 @@
 import CephCluster
 import CephCommon
+import CephEncoding
 import MonitorStore
 
 /// An offline edit of the monmap is in no commit, so a copy that only appends commits would miss it.

@@ -1,4 +1,5 @@
 import NIOCore
+import SystemPackage
 import SystemSupport
 
 /// One step of a plan: usually a command, as it is typed after `ceph`.

@@ -1,5 +1,6 @@
 import CephCommon
 import CephEncoding
+import StoreHistory
 
 extension PlanReport: CephDumpable {
     package func dump(to formatter: inout CephFormatter) {

@@ -1,4 +1,6 @@
+import ByteText
 import CephCommon
+import CephTypes
 
 /// A table of a report, for both the text and the HTML page.
 struct PlanTable {

@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import CephPlacement
 import Monitor
 
 /// Finds the daemons that a failure takes with it, by the host names in their metadata.

@@ -6,6 +6,7 @@ import CephMessages
 import CephPlacement
 import ClusterClient
 import ClusterPlan
+import ConsensusTypes
 import FoundationEssentials
 import Messenger
 import Monitor

@@ -1,4 +1,5 @@
 import CephCluster
+import CephEncoding
 import CephMessages
 import Messenger
 import Synchronization

@@ -1,3 +1,4 @@
+import CephPlacement
 import StoreContents
 
 extension StoreProfile {

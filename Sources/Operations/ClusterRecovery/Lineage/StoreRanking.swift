@@ -1,4 +1,6 @@
+import CephCluster
 import CephEncoding
+import StoreCheck
 import StoreContents
 import ToolAdvice
 

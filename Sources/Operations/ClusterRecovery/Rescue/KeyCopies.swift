@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import ClusterFounding
+import StoreContents
 
 /// The entries that the keyrings have for one entity. A rotation leaves the revoked key in some keyrings, and a host may have keys of
 /// other clusters under the same names, so a key's age alone never decides.

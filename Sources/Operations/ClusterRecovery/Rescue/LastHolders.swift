@@ -1,3 +1,4 @@
+import CephEncoding
 import CephPlacement
 
 /// Finds the PGs whose newest data is only on absent OSDs, as far as the OSD maps show.

@@ -1,3 +1,4 @@
+import CephEncoding
 import CephPlacement
 
 // A map does not name its predecessor. If the incrementals between two maps are trimmed or missing, the only evidence is that the

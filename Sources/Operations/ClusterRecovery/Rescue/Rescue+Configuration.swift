@@ -2,6 +2,7 @@ import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
+import StoreCheck
 
 extension Rescue {
     /// The store that the configuration comes from.

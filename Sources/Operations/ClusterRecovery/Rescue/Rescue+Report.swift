@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import CephPlacement
 import ClusterFounding
 import MonitorStore
 import StoreCheck

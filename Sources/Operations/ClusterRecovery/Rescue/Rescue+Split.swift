@@ -1,3 +1,4 @@
+import CephEncoding
 import CephPlacement
 
 // Two histories of the osdmap cannot be merged: they use the same epochs, pool ids, snapshot ids and object versions for

@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import StoreContents
 
 /// The key of `mon.` for a recovered cluster. Unlike any other key, it can be replaced without locking anyone out.
 struct RescuedMonitorKey {

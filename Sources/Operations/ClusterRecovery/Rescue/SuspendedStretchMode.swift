@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephPlacement
+import StoreHistory
 
 /// A stretch cluster whose monmap is not in stretch mode, because its monitors do not span the sites.
 package struct SuspendedStretchMode {

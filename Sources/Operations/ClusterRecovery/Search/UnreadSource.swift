@@ -1,3 +1,4 @@
+import CephEncoding
 import ClusterArchive
 import DatabaseReader
 import MonitorStore

@@ -1,6 +1,7 @@
 import ByteText
 import CephCluster
 import CephEncoding
+import CephPlacement
 import SystemSupport
 
 /// The system that manages a cluster's daemons. It determines the commands that the operator must run.

@@ -1,8 +1,10 @@
 import CephAuth
 import CephCluster
 import CephEncoding
+import CephPlacement
 import FoundationEssentials
 import Messenger
+import NIOCore
 import NIOPosix
 
 /// Looks for a quorum of the cluster that is to be recovered. Next to one, a recovered monitor would be a second cluster with the

@@ -1,8 +1,10 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
 import Messenger
+import NIOCore
 import SeededRandom
 
 /// All simulated OSDs, and the one copy of the osdmap that they share.

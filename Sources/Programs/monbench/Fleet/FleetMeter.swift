@@ -1,3 +1,5 @@
+import ByteText
+import CephPlacement
 import Messenger
 
 /// The cost of one scenario. A figure about processes is that of the monitor with the highest, and absent without `--pid-file`.

@@ -1,5 +1,8 @@
 import CephCluster
+import CephCommon
 import CephEncoding
+import CephPlacement
+import Messenger
 import NIOCore
 
 /// Fills an empty cluster with running OSDs that hold 100 PG replicas each.

@@ -1,3 +1,5 @@
+import ByteText
+
 /// The results of all runs on one disk or cluster.
 struct BenchReport {
     let results: [BenchResult]

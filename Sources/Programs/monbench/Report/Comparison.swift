@@ -1,5 +1,6 @@
 import ByteText
 import CephCommon
+import CephTypes
 
 /// Sets the figures of several benchmarks side by side, and compares the first with each of the others.
 struct Comparison {

@@ -2,6 +2,7 @@ import CephCommon
 import CephEncoding
 import FoundationEssentials
 import Messenger
+import NIOCore
 
 // `String(format:)` and `JSONSerialization` need all of Foundation, whose ICU data doubles the size of a static program.
 

@@ -1,4 +1,5 @@
 import CephCluster
+import ConsensusTypes
 
 /// Whether the slowest commits on a disk leave a monitor's timers a safe margin.
 ///

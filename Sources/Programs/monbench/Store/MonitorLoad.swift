@@ -2,9 +2,11 @@ import CephCommands
 import CephCommon
 import FoundationEssentials
 import Glibc
+import Monitor
 import MonitorDaemon
 import MonitorServices
 import MonitorStore
+import NIOCore
 import SystemSupport
 
 /// The load of a real monitor: osdmap epochs alternate with batches of log entries. The store is full from the start, so the

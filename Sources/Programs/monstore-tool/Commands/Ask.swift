@@ -1,9 +1,11 @@
 import ArgumentParser
+import CephCluster
 import CephCommands
 import CephEncoding
 import Consensus
 import FoundationEssentials
 import Monitor
+import MonitorServices
 import MonitorStore
 import NIOCore
 import StoreContents

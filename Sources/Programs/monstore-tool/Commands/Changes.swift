@@ -3,6 +3,7 @@ import CephEncoding
 import MonitorStore
 import NIOCore
 import SeededRandom
+import StoreEditing
 import SystemSupport
 
 /// `set`

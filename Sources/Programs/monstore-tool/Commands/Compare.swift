@@ -1,10 +1,14 @@
 import ArgumentParser
+import CephCluster
 import CephCommon
 import CephEncoding
+import CephPlacement
 import ClusterRecovery
 import Consensus
 import FoundationEssentials
 import MonitorStore
+import StoreCheck
+import StoreContents
 import SystemSupport
 
 /// `compare`

@@ -2,6 +2,7 @@ import ArgumentParser
 import MonitorStore
 import StoreCheck
 import StoreCompaction
+import SystemPackage
 import SystemSupport
 import ToolAdvice
 

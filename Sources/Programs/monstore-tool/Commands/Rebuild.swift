@@ -1,5 +1,6 @@
 import ArgumentParser
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephPlacement
 import ClusterRecovery
@@ -7,6 +8,7 @@ import Consensus
 import Messenger
 import MonitorStore
 import NIOCore
+import StoreCheck
 import StoreEditing
 import SystemSupport
 import ToolAdvice

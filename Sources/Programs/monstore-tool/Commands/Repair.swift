@@ -5,9 +5,11 @@ import CephEncoding
 import ClusterRecovery
 import Consensus
 import Monitor
+import MonitorServices
 import MonitorStore
 import StoreCheck
 import StoreCompaction
+import SystemPackage
 import SystemSupport
 import ToolAdvice
 

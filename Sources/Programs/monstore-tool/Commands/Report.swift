@@ -1,11 +1,14 @@
 import ArgumentParser
 import CephCluster
 import CephEncoding
+import ClusterArchive
 import ClusterRecovery
 import ClusterWatch
 import FoundationEssentials
 import Monitor
+import MonitorServices
 import MonitorStore
+import NIOCore
 import StatusPage
 import StoreCheck
 import SystemSupport

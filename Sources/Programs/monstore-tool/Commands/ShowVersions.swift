@@ -1,4 +1,5 @@
 import ArgumentParser
+import CephCommon
 import MonitorStore
 
 /// `show-versions`

@@ -2,6 +2,7 @@ import ArgumentParser
 import ByteText
 import CephCommon
 import ClusterArchive
+import StoreContents
 import SystemSupport
 import ToolAdvice
 

@@ -1,4 +1,5 @@
 import ArgumentParser
+import CephCommon
 
 /// `stats`
 struct Stats: StoreCommand {

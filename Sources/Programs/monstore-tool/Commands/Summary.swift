@@ -1,6 +1,7 @@
 import ArgumentParser
 import CephCommon
 import ClusterRecovery
+import StoreGrowth
 import SystemSupport
 
 /// `summary`: the contents of a store, a row for each prefix.

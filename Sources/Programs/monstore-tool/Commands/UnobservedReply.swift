@@ -1,6 +1,7 @@
 import CephEncoding
 import ClusterArchive
 import NIOCore
+import StoreContents
 
 /// Marks a reply about a time at which the cluster's quorum and health are unknown.
 struct UnobservedReply {

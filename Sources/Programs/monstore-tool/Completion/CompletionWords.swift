@@ -1,9 +1,13 @@
 import ArgumentParser
 import CephCommands
+import CephCommon
+import CephEncoding
 import FoundationEssentials
 import Monitor
+import MonitorServices
 import MonitorStore
 import StoreBlame
+import StoreContents
 import StoreUndelete
 import SystemSupport
 

@@ -1,7 +1,10 @@
 import ArgumentParser
 import ByteText
+import CephCluster
 import CephEncoding
+import CephPlacement
 import ClusterRecovery
+import StoreContents
 import SystemSupport
 import ToolAdvice
 

@@ -1,4 +1,7 @@
+import CephPlacement
 import ClusterRecovery
+import StoreCheck
+import StoreContents
 import SystemSupport
 
 extension RescuePlan {

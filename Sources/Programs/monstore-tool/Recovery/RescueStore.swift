@@ -1,6 +1,7 @@
 import ArgumentParser
 import CephCluster
 import CephEncoding
+import CephPlacement
 import ClusterRecovery
 import MonitorStore
 import SystemSupport

@@ -1,3 +1,4 @@
+import CephCluster
 import ClusterRecovery
 import MonitorStore
 import StoreContents

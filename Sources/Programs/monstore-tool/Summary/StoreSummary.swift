@@ -1,4 +1,5 @@
 import ByteText
+import CephCluster
 import CephCommon
 import CephEncoding
 import ClusterRecovery

@@ -1,5 +1,6 @@
 import ArgumentParser
 import CephCommon
+import ClusterArchive
 import ClusterRecovery
 import StoreBlame
 import SystemSupport

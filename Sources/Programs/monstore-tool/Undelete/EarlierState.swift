@@ -3,6 +3,7 @@ import ByteText
 import ClusterArchive
 import ClusterRecovery
 import MonitorStore
+import StoreContents
 import StoreHistory
 import StoreUndelete
 import SystemSupport

@@ -2,6 +2,7 @@ import CephEncoding
 import ClusterPlan
 import ClusterRecovery
 import MonitorStore
+import NIOCore
 import StoreUndelete
 import SystemSupport
 import ToolAdvice

@@ -1,5 +1,6 @@
 import ArgumentParser
 import ByteText
+import CephCommands
 import CephCommon
 import CephEncoding
 import ClusterArchive

@@ -2,7 +2,9 @@ import CephEncoding
 import DatabaseReader
 import MonitorStore
 import StoreCheck
+import StoreContents
 import SystemSupport
+import ToolAdvice
 
 /// Reads a backup of any version, or one of `ceph-mon`, as a store. At most the keys and the locations of their values are held in
 /// memory.

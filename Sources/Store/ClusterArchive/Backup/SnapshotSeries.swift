@@ -1,6 +1,7 @@
 import CephEncoding
 import DatabaseReader
 import MonitorStore
+import StoreContents
 import StoreHistory
 import SystemSupport
 

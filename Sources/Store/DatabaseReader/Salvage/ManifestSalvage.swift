@@ -1,3 +1,5 @@
+import SystemPackage
+
 /// The files that belong to a corrupt store, according to the readable parts of its MANIFEST.
 struct ManifestSalvage {
     private(set) var tables: [UInt64: (level: Int, meta: TableMeta)] = [:]

@@ -3,6 +3,7 @@ import CephEncoding
 import DatabaseReader
 import MonitorStore
 import NIOCore
+import StoreContents
 import ToolAdvice
 
 /// A change to one of the metadata files in a data directory.

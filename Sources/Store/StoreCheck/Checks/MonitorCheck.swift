@@ -2,6 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import MonitorStore
+import ToolAdvice
 
 // Checks of the per-monitor keys, which Paxos does not replicate (src/mon/Monitor.cc, `preinit`,
 // `sync_start`; src/ceph_mon.cc).

@@ -4,6 +4,7 @@ import CephEncoding
 import CephPlacement
 import ClusterFounding
 import MonitorStore
+import ToolAdvice
 
 /// Recognizes a store of a Ceph release that is newer than any that this tool supports.
 ///

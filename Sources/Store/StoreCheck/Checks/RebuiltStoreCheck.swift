@@ -3,6 +3,7 @@ import CephCommon
 import CephEncoding
 import ClusterFounding
 import MonitorStore
+import StoreContents
 import ToolAdvice
 
 extension StoreChecker {

@@ -2,6 +2,7 @@ import CephCommon
 import CephPlacement
 import MonitorStore
 import NIOCore
+import StoreContents
 import ToolAdvice
 
 // Replaying the Paxos log must reproduce the contents of the store. On a mismatch, either side may be

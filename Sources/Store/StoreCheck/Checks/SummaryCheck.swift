@@ -2,6 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import MonitorStore
+import ToolAdvice
 
 // Checks of the log summaries and the auth database. Each full version must equal the previous one with the
 // incrementals applied.

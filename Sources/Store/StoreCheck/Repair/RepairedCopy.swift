@@ -1,6 +1,7 @@
 import ByteText
 import CephCommon
 import MonitorStore
+import NIOCore
 import StoreCompaction
 import SystemSupport
 import ToolAdvice

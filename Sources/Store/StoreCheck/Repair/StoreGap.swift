@@ -1,4 +1,5 @@
 import CephCommon
+import DatabaseReader
 import MonitorStore
 
 /// A part of the files that cannot be read, and the keys between which it lies.

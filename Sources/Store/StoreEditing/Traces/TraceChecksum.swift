@@ -1,3 +1,4 @@
+import CephEncoding
 import MonitorStore
 import NIOCore
 import ToolAdvice

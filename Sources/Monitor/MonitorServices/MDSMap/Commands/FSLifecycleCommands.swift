@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommands
 import CephEncoding
+import ConsensusTypes
 
 /// Commands that fail, reset and remove file systems, and choose the default one (src/mon/FSCommands.cc).
 struct FSLifecycleCommands: MDSMapCommands {

@@ -2,6 +2,7 @@ import CephCluster
 import CephCommands
 import CephEncoding
 import CephPlacement
+import ConsensusTypes
 
 /// `ceph fs new`: creates a file system (src/mon/FSCommands.cc).
 struct FSNewCommand: MDSMapCommands {

@@ -2,6 +2,7 @@ import CephCluster
 import CephCommands
 import CephCommon
 import CephEncoding
+import CephPlacement
 
 /// Read-only commands for file systems (src/mon/MDSMonitor.cc, preprocess_command).
 struct FSReadCommands: MDSMapCommands {

@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommands
 import CephEncoding
+import ConsensusTypes
 
 /// Commands that rename file systems (src/mon/FSCommands.cc). Pools are tagged with the name of their file system.
 struct FSRenameCommands: MDSMapCommands {

@@ -1,6 +1,8 @@
 import CephCluster
 import CephCommands
+import CephCommon
 import CephEncoding
+import ConsensusTypes
 
 /// Read-only commands for MDS daemons (src/mon/MDSMonitor.cc, preprocess_command).
 struct MDSReadCommands: MDSMapCommands {

@@ -1,6 +1,7 @@
 import CephCommands
 import CephEncoding
 import CephPlacement
+import ConsensusTypes
 import NIOCore
 
 /// Commands that export and replace the entire CRUSH map.

@@ -1,6 +1,7 @@
 import CephCommands
 import CephCommon
 import CephEncoding
+import CephPlacement
 import NIOCore
 
 /// Read-only commands for the CRUSH map.

@@ -1,6 +1,8 @@
 import CephCommands
 import CephCommon
 import CephEncoding
+import CephPlacement
+import ConsensusTypes
 
 /// Commands that change the blocklist, the list of clients that OSDs refuse.
 struct BlocklistCommands: OSDMapCommands {

@@ -1,6 +1,9 @@
+import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
+import CephPlacement
+import ConsensusTypes
 
 // The rules for marking OSDs down, up, out and in.
 

@@ -1,6 +1,7 @@
 import CephCommands
 import CephCommon
 import CephEncoding
+import CephPlacement
 
 /// Commands that show the metadata of OSDs.
 struct OSDMetadataCommands: OSDMapCommands {

@@ -1,6 +1,8 @@
+import CephCluster
 import CephCommon
 import CephEncoding
 import CephPlacement
+import ConsensusTypes
 
 /// Marks OSDs down when their beacons stop, and out when they have been down for too long. All times are
 /// ``QuorumView/quorumTime``, because without a quorum an OSD can neither report nor boot.

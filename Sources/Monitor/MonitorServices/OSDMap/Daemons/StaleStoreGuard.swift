@@ -1,6 +1,9 @@
+import CephCluster
 import CephCommands
 import CephCommon
+import CephEncoding
 import CephMessages
+import CephPlacement
 import ConsensusTypes
 import StoreModel
 import ToolAdvice

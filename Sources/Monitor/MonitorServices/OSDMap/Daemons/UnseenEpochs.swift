@@ -1,4 +1,5 @@
 import CephCommon
+import CephEncoding
 import CephMessages
 import ConsensusTypes
 import NIOCore

@@ -1,9 +1,11 @@
 import CephCluster
+import CephCommands
 import CephCommon
 import CephEncoding
 import CephPlacement
 import ConsensusTypes
 import NIOCore
+import StoreModel
 
 /// Builds the first OSD map of a new cluster.
 struct InitialOSDMap: OSDMapComponent {

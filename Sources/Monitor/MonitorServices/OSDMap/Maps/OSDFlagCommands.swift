@@ -1,6 +1,7 @@
 import CephCommands
 import CephEncoding
 import CephPlacement
+import CephTypes
 
 /// Commands for the flags of the cluster, and of single OSDs, CRUSH nodes and device classes.
 struct OSDFlagCommands: OSDMapCommands {

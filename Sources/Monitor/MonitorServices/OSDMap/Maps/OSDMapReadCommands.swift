@@ -1,5 +1,8 @@
 import CephCommands
+import CephCommon
 import CephEncoding
+import CephPlacement
+import ConsensusTypes
 
 /// Commands that show the OSD map.
 struct OSDMapReadCommands: OSDMapCommands {

@@ -1,4 +1,5 @@
 import CephCommon
+import CephEncoding
 import CephPlacement
 
 /// The lowest epoch in which any PG was last clean, from the OSDs' reports on single PGs (src/mon/OSDMonitor.h:

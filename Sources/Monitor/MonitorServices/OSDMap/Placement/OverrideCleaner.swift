@@ -1,5 +1,6 @@
 import CephEncoding
 import CephPlacement
+import NIOCore
 
 /// Removes the pg_temp entries and upmaps that are invalid or useless in the next map. If thousands need a check, another
 /// thread finds the few that fail it, while the monitor answers its peers and serves reads.

@@ -1,7 +1,9 @@
+import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
+import ConsensusTypes
 import StoreModel
 
 /// Tracks the PGs that OSDs have yet to create, under `osd_pg_creating`.

@@ -1,5 +1,7 @@
 import CephCommands
+import CephCommon
 import CephEncoding
+import CephPlacement
 
 /// Commands that map objects and PGs to OSDs.
 struct PGMappingCommands: OSDMapCommands {

@@ -1,5 +1,6 @@
 import CephEncoding
 import CephPlacement
+import NIOCore
 
 /// Sets pg_temp ahead of a change of placement, which saves the OSDs an epoch.
 struct PGTempPrimer: Sendable {

@@ -1,7 +1,9 @@
+import CephCluster
 import CephCommands
 import CephCommon
 import CephEncoding
 import CephPlacement
+import ConsensusTypes
 
 /// Resolves erasure code profiles to their codes.
 final class ErasureCodes: OSDMapComponent {

@@ -1,6 +1,8 @@
 import CephCommands
+import CephCommon
 import CephEncoding
 import CephPlacement
+import NIOCore
 
 /// Commands for erasure code profiles.
 struct ErasureProfileCommands: OSDMapCommands {

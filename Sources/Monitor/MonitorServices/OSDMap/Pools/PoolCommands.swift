@@ -1,6 +1,8 @@
+import CephCluster
 import CephCommands
 import CephCommon
 import CephEncoding
+import CephPlacement
 
 /// Commands that create, remove, rename and configure pools.
 struct PoolCommands: OSDMapCommands {

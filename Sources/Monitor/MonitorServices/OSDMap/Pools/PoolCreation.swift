@@ -2,6 +2,7 @@ import CephCluster
 import CephCommands
 import CephEncoding
 import CephPlacement
+import ConsensusTypes
 
 /// The parameters of a new pool.
 struct NewPool {

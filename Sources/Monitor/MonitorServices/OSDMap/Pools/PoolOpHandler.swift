@@ -3,6 +3,7 @@ import CephCommands
 import CephEncoding
 import CephMessages
 import CephPlacement
+import ConsensusTypes
 import NIOCore
 
 /// Handles the pool and snapshot requests of librados clients and MDS daemons.

@@ -1,5 +1,7 @@
+import CephCluster
 import CephCommon
 import CephEncoding
+import CephPlacement
 
 /// Enforces pool quotas, from the manager's statistics.
 struct PoolQuotas: OSDMapComponent {

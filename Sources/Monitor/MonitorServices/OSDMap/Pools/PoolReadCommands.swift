@@ -3,6 +3,7 @@ import CephCommon
 import CephEncoding
 import CephPlacement
 import CephTypes
+import NIOCore
 
 /// Commands that show pools and their settings.
 struct PoolReadCommands: OSDMapCommands {

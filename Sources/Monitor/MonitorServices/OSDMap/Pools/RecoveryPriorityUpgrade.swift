@@ -1,4 +1,5 @@
 import CephPlacement
+import ConsensusTypes
 
 /// Converts the recovery priorities of pools from before 14.2, which could be any number, to the range from
 /// -10 to 10 that OSDs accept.

@@ -1,5 +1,6 @@
 import CephEncoding
 import CephPlacement
+import NIOCore
 
 // Two consecutive incrementals as one. Most fields hold a new value, so the later one wins. Some events cannot share an epoch,
 // because an incremental applies its fields in a fixed order, or because daemons must see each of them.

@@ -1,6 +1,7 @@
 import CephCommands
 import CephEncoding
 import CephPlacement
+import ConsensusTypes
 
 /// Commands that create and remove pool snapshots.
 struct SnapshotCommands: OSDMapCommands {

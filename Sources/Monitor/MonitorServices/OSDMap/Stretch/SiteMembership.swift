@@ -1,4 +1,7 @@
 import CephCluster
+import CephEncoding
+import CephPlacement
+import ConsensusTypes
 
 /// The sites of the monitors and OSDs in a stretch cluster.
 package struct SiteMembership: OSDMapComponent {

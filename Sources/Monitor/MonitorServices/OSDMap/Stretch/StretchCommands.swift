@@ -1,5 +1,7 @@
 import CephCluster
 import CephCommands
+import CephEncoding
+import CephPlacement
 
 /// The commands for a cluster over two sites, with a third one for the tiebreaker monitor.
 ///

@@ -1,7 +1,9 @@
+import CephCluster
 import CephCommands
 import CephCommon
 import CephEncoding
 import CephPlacement
+import ConsensusTypes
 
 /// Stretch mode: enables and disables it, and handles the loss and recovery of a site
 /// (`try_enable_stretch_mode` and following in src/mon/OSDMonitor.cc).

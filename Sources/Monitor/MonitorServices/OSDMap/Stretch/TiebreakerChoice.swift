@@ -1,5 +1,6 @@
 import CephCluster
 import CephCommands
+import CephEncoding
 import CephPlacement
 
 /// Finds or checks the tiebreaker of a new stretch cluster as Ceph 21 does: it is outside the two sites of the CRUSH map.
