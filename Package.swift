@@ -119,7 +119,8 @@ let package = Package(
         .target(
             name: "DatabaseReader",
             dependencies: ["ByteText", "CCRC32C", "CCompression", "CXXHash", "SystemSupport", heap, system],
-            path: "Sources/Store/DatabaseReader"),
+            path: "Sources/Store/DatabaseReader",
+            swiftSettings: [.strictMemorySafety(), .enableExperimentalFeature("Lifetimes")]),
         .target(
             name: "LevelDBWriter",
             dependencies: ["ByteText", "CCompression", "DatabaseReader", "SystemSupport", system],

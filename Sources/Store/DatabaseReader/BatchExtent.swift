@@ -18,14 +18,13 @@ struct BatchExtent {
     private(set) var covered = 0
     private(set) var isComplete = false
 
-    init(_ bytes: UnsafeBufferPointer<UInt8>) {
-        guard let start = bytes.baseAddress, bytes.count >= WriteBatchReplay.headerSize else {
+    init(_ bytes: Span<UInt8>) {
+        guard bytes.count >= WriteBatchReplay.headerSize else {
             end = .cutOff(needs: WriteBatchReplay.headerSize, isLast: false)
             return
         }
-        let count = loadFixed32(start + 8)
-        var reader = ByteReader(start, count: bytes.count)
-        _ = reader.bytes(WriteBatchReplay.headerSize)
+        let count = bytes.fixed32(at: 8)
+        var reader = ByteReader(bytes, from: WriteBatchReplay.headerSize)
         end = .unknown
         var found: UInt32 = 0
         while found < count {
@@ -43,9 +42,8 @@ struct BatchExtent {
         }
         isComplete = count > 0
         // The operation count excludes annotations, so one may still follow.
-        let isNote =
-            reader.remaining > 0
-            && BatchOperation(type: reader.position.pointee).map { $0.entry == nil } ?? false
+        let following = reader.byte().flatMap(BatchOperation.init)
+        let isNote = following.map { $0.entry == nil } ?? false
         if isComplete, !isNote { end = .complete(covered) }
     }
 
@@ -57,7 +55,7 @@ struct BatchExtent {
         if operation.hasColumnFamily, reader.varint32() == nil { return endOfNumber(reader, size) }
         for isValue in [false, true] where isValue ? operation.hasValue : operation.hasKey {
             guard let length = reader.varint32() else { return endOfNumber(reader, size) }
-            guard reader.bytes(Int(length)) == nil else { continue }
+            guard reader.skip(Int(length)) == nil else { continue }
             return .cutOff(
                 needs: size - reader.remaining + Int(length),
                 isLast: isLast && (isValue || !operation.hasValue))

@@ -24,6 +24,9 @@ struct BlockHandle {
         self.size = size
     }
 
+    /// The size with the trailer.
+    var storedSize: Int { size + Self.trailerSize }
+
     /// The offset just after the block's trailer, where an adjacent block begins.
     var end: Int { offset + size + Self.trailerSize }
 }
@@ -39,30 +42,39 @@ struct BlockDecoder {
     /// The dictionary that data blocks, and no others, are compressed with.
     var dictionary: [UInt8]?
 
-    /// Returns the contents of the block at `stored`, which holds `handle.size` bytes and the trailer. The
-    /// result points into `stored` or, for a compressed block, into `scratch`.
-    func decode(
-        _ stored: UnsafePointer<UInt8>, _ handle: BlockHandle, scratch: BlockScratch, isData: Bool = false
-    ) throws -> UnsafeBufferPointer<UInt8> {
-        if verifyChecksums { try verify(stored, handle) }
+    /// Reads a block from its table, and returns its contents.
+    func read(
+        _ handle: BlockHandle, from table: ReadOnlyFile, scratch: BlockScratch = BlockScratch(),
+        isData: Bool = false
+    ) throws -> ByteBuffer {
+        let stored = try table.read(count: handle.storedSize, at: handle.offset)
+        return try decode(stored, handle, scratch: scratch, isData: isData)
+    }
+
+    /// Returns the contents of the block in `stored`, which holds `handle.storedSize` bytes. The
+    /// result shares the memory of `stored` or, for a compressed block, of `scratch`.
+    func decode(_ stored: ByteBuffer, _ handle: BlockHandle, scratch: BlockScratch, isData: Bool = false)
+        throws -> ByteBuffer
+    {
+        if verifyChecksums { try verify(stored.span, handle) }
         let type = stored[handle.size]
-        if type == 0 { return UnsafeBufferPointer(start: stored, count: handle.size) }
+        if type == 0 { return stored[0..<handle.size] }
         guard let compression = Compression(type) else {
             throw failure(.unsupported, handle, "block with \(Compression.name(of: type))")
         }
         do {
             return try scratch.unpack(
-                UnsafeBufferPointer(start: stored, count: handle.size), compression, hasSize: hasSizes,
+                stored.span.extracting(first: handle.size), compression, hasSize: hasSizes,
                 dictionary: isData ? dictionary : nil, file: file)
         } catch let problem as BlockScratch.Problem {
             throw failure(.corruption, handle, problem.reason)
         }
     }
 
-    private func verify(_ block: UnsafePointer<UInt8>, _ handle: BlockHandle) throws {
+    private func verify(_ block: Span<UInt8>, _ handle: BlockHandle) throws {
         guard checksum.kind != .none else { return }
-        let computed = checksum.compute(block, handle.size + 1, at: handle.offset)
-        let stored = loadFixed32(block + handle.size + 1)
+        let computed = checksum.compute(block.extracting(first: handle.size + 1), at: handle.offset)
+        let stored = block.fixed32(at: handle.size + 1)
         guard stored == computed else {
             throw failure(
                 .corruption, handle,

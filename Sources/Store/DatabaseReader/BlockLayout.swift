@@ -16,16 +16,32 @@ struct BlockLayout {
     let entriesEnd: Int
     let restartCount: Int
 
-    init(_ block: UnsafeBufferPointer<UInt8>) throws {
-        guard let start = block.baseAddress, block.count >= 4 else {
+    static let empty = BlockLayout()
+
+    private init() {
+        entriesEnd = 0
+        restartCount = 0
+    }
+
+    /// Throws a `DatabaseReaderError` with the block's location if the block is malformed.
+    init(_ block: Span<UInt8>, file: String, offset: Int) throws {
+        do {
+            try self.init(block)
+        } catch let malformed as Malformed {
+            throw DatabaseReaderError(malformed.kind, file: file, offset: offset, reason: malformed.reason)
+        }
+    }
+
+    init(_ block: Span<UInt8>) throws {
+        guard block.count >= 4 else {
             throw Malformed(reason: "block of \(block.count) bytes, too short for its restart count")
         }
         var end = block.count - 4
-        var count = loadFixed32(start + end)
+        var count = block.fixed32(at: end)
         if count & Self.hashTable != 0, end >= 2 {
             count &= ~Self.hashTable
             // The hash table is one byte per bucket, followed by the number of buckets.
-            let buckets = Int(start[end - 2]) | Int(start[end - 1]) << 8
+            let buckets = Int(block[end - 2]) | Int(block[end - 1]) << 8
             guard buckets <= end - 2 else {
                 throw Malformed(reason: "block of \(block.count) bytes with \(buckets) buckets")
             }
@@ -44,44 +60,52 @@ struct BlockLayout {
         entriesEnd = end - restartCount * 4
         guard restartCount > 0 || entriesEnd == 0 else { throw Malformed(reason: "block without restarts") }
     }
+
+    /// Returns the offset of a restart's entry; nil if it is outside of the entries.
+    func restartOffset(_ index: Int, in block: Span<UInt8>) -> Int? {
+        let offset = Int(block.fixed32(at: entriesEnd + index * 4))
+        return offset < entriesEnd || offset == 0 ? offset : nil
+    }
 }
 
 /// The lengths at the beginning of a block's entry, checked against the entries' end.
 struct EntryHeader {
     let shared: Int
-    let unshared: Int
-    let valueCount: Int
     /// The unshared part of the key; the value follows it.
-    let rest: UnsafePointer<UInt8>
+    let keyRange: Range<Int>
+    let valueRange: Range<Int>
+
+    var unshared: Int { keyRange.count }
 
     @inline(__always)
-    init?(_ entry: UnsafePointer<UInt8>, end: UnsafePointer<UInt8>) {
-        if end - entry >= 3, (entry[0] | entry[1] | entry[2]) < 0x80 {
-            shared = Int(entry[0])
-            unshared = Int(entry[1])
-            valueCount = Int(entry[2])
-            rest = entry + 3
+    init?(_ entries: Span<UInt8>, at offset: Int) {
+        let rest = entries.extracting(droppingFirst: offset)
+        if rest.count >= 3, (rest[0] | rest[1] | rest[2]) < 0x80 {
+            self.init(
+                UInt32(rest[0]), UInt32(rest[1]), UInt32(rest[2]), keyStart: offset + 3, end: entries.count)
         } else {
-            var reader = ByteReader(entry, count: end - entry)
+            var reader = ByteReader(entries, from: offset)
             guard let shared = reader.varint32(), let unshared = reader.varint32(),
                 let valueCount = reader.varint32()
             else { return nil }
-            self.shared = Int(shared)
-            self.unshared = Int(unshared)
-            self.valueCount = Int(valueCount)
-            rest = reader.position
+            self.init(shared, unshared, valueCount, keyStart: reader.position, end: entries.count)
         }
-        guard unshared + valueCount <= end - rest else { return nil }
     }
 
     /// Parses an entry that has no value length, because its value is self-delimiting.
-    init?(withoutValueCount entry: UnsafePointer<UInt8>, end: UnsafePointer<UInt8>) {
-        var reader = ByteReader(entry, count: end - entry)
-        guard let shared = reader.varint32(), let unshared = reader.varint32(), unshared <= reader.remaining
-        else { return nil }
+    init?(withoutValueCount entries: Span<UInt8>, at offset: Int) {
+        var reader = ByteReader(entries, from: offset)
+        guard let shared = reader.varint32(), let unshared = reader.varint32() else { return nil }
+        self.init(shared, unshared, 0, keyStart: reader.position, end: entries.count)
+    }
+
+    @inline(__always)
+    private init?(_ shared: UInt32, _ unshared: UInt32, _ valueCount: UInt32, keyStart: Int, end: Int) {
+        let keyEnd = keyStart + Int(unshared)
+        let valueEnd = keyEnd + Int(valueCount)
+        guard valueEnd <= end else { return nil }
         self.shared = Int(shared)
-        self.unshared = Int(unshared)
-        valueCount = 0
-        rest = reader.position
+        keyRange = keyStart..<keyEnd
+        valueRange = keyEnd..<valueEnd
     }
 }

@@ -1,29 +1,30 @@
 /// Reads LevelDB's basic encodings from borrowed bytes, front to back. Every method returns nil, and leaves
 /// the position undefined, if the bytes are truncated or malformed.
-struct ByteReader {
-    private(set) var position: UnsafePointer<UInt8>
-    let end: UnsafePointer<UInt8>
+struct ByteReader: ~Escapable {
+    private let source: Span<UInt8>
+    /// The offset of the next byte.
+    private(set) var position: Int
 
-    init(_ start: UnsafePointer<UInt8>, count: Int) {
-        position = start
-        end = start + count
+    @_lifetime(copy source)
+    init(_ source: Span<UInt8>, from position: Int = 0) {
+        self.source = source
+        self.position = position
     }
 
-    var remaining: Int { end - position }
+    var remaining: Int { source.count - position }
 
     mutating func byte() -> UInt8? {
-        guard position < end else { return nil }
-        defer { position += 1 }
-        return position.pointee
+        guard position < source.count else { return nil }
+        let byte = source[position]
+        position += 1
+        return byte
     }
 
     /// Seven bits a byte, least significant first, the high bit set on all but the last.
     mutating func varint64() -> UInt64? {
         var result: UInt64 = 0
         var shift: UInt64 = 0
-        while shift < 64, position < end {
-            let byte = position.pointee
-            position += 1
+        while shift < 64, let byte = byte() {
             let bits = UInt64(byte & 0x7f)
             guard shift < 63 || bits <= 1 else { return nil }
             result |= bits << shift
@@ -39,39 +40,29 @@ struct ByteReader {
     }
 
     mutating func fixed32() -> UInt32? {
-        guard remaining >= 4 else { return nil }
-        defer { position += 4 }
-        return loadFixed32(position)
+        guard let range = skip(4) else { return nil }
+        return source.fixed32(at: range.lowerBound)
     }
 
     mutating func fixed64() -> UInt64? {
-        guard remaining >= 8 else { return nil }
-        defer { position += 8 }
-        return loadFixed64(position)
+        guard let range = skip(8) else { return nil }
+        return source.fixed64(at: range.lowerBound)
     }
 
-    /// Returns the next `count` bytes without copying them.
-    mutating func bytes(_ count: Int) -> UnsafeBufferPointer<UInt8>? {
+    /// Passes the next `count` bytes, and returns their range.
+    mutating func skip(_ count: Int) -> Range<Int>? {
         guard count >= 0, count <= remaining else { return nil }
-        defer { position += count }
-        return UnsafeBufferPointer(start: position, count: count)
+        position += count
+        return position - count..<position
     }
 
-    /// A 32-bit varint length and that many bytes.
-    mutating func lengthPrefixed() -> UnsafeBufferPointer<UInt8>? {
+    /// Passes a 32-bit varint length and that many bytes, and returns the range of the bytes.
+    mutating func lengthPrefixed() -> Range<Int>? {
         guard let count = varint32() else { return nil }
-        return bytes(Int(count))
+        return skip(Int(count))
     }
-}
 
-/// A little-endian 32-bit number at any address.
-@inline(__always)
-func loadFixed32(_ start: UnsafePointer<UInt8>) -> UInt32 {
-    UInt32(littleEndian: UnsafeRawPointer(start).loadUnaligned(as: UInt32.self))
-}
-
-/// A little-endian 64-bit number at any address.
-@inline(__always)
-func loadFixed64(_ start: UnsafePointer<UInt8>) -> UInt64 {
-    UInt64(littleEndian: UnsafeRawPointer(start).loadUnaligned(as: UInt64.self))
+    /// Returns the bytes of a range that this reader has passed.
+    @_lifetime(copy self)
+    func bytes(in range: Range<Int>) -> Span<UInt8> { source.extracting(range) }
 }

@@ -4,14 +4,18 @@ import CXXHash
 
 /// CRC-32C as LevelDB stores it.
 enum Checksum {
-    /// The plain CRC-32C (with the inversions before and after) of `count` bytes at `start`.
-    static func crc32c(_ start: UnsafePointer<UInt8>, _ count: Int) -> UInt32 {
-        ~crc32c_extend(UInt32.max, start, count)
+    /// Extends a CRC-32C without any inversion. Sound because the C function reads only the span's bytes, during the call.
+    static func extend(_ state: UInt32, with bytes: Span<UInt8>) -> UInt32 {
+        unsafe bytes.withUnsafeBytes { unsafe crc32c_extend(state, $0.baseAddress, $0.count) }
     }
 
-    /// The CRC-32C of the byte `first` followed by `count` bytes at `start`.
-    static func crc32c(_ first: UInt8, _ start: UnsafePointer<UInt8>, _ count: Int) -> UInt32 {
-        ~crc32c_extend(withUnsafePointer(to: first) { crc32c_extend(UInt32.max, $0, 1) }, start, count)
+    /// The plain CRC-32C, with the inversions before and after.
+    static func crc32c(_ bytes: Span<UInt8>) -> UInt32 { ~extend(.max, with: bytes) }
+
+    /// The CRC-32C of the byte `first` followed by `rest`.
+    static func crc32c(_ first: UInt8, _ rest: Span<UInt8>) -> UInt32 {
+        let head: InlineArray<1, UInt8> = [first]
+        return ~extend(extend(.max, with: head.span), with: rest)
     }
 
     /// Undoes the mask that LevelDB puts on stored checksums, so that checksums of data that
@@ -30,10 +34,7 @@ enum Checksum {
 /// The checksum that follows a table block or precedes a log fragment.
 package enum TableChecksum {
     /// Returns the masked CRC-32C of `bytes`, as it is stored on disk.
-    package static func masked(_ bytes: UnsafeRawBufferPointer) -> UInt32 {
-        guard let start = bytes.baseAddress else { return Checksum.mask(0) }
-        return Checksum.mask(Checksum.crc32c(start.assumingMemoryBound(to: UInt8.self), bytes.count))
-    }
+    package static func masked(_ bytes: Span<UInt8>) -> UInt32 { Checksum.mask(Checksum.crc32c(bytes)) }
 }
 
 /// The checksum of a table's blocks, which is configurable in RocksDB (table/format.cc).
@@ -50,25 +51,40 @@ struct BlockChecksum: Sendable {
     /// from another table fails verification. It is 0 in older formats.
     let context: UInt32
 
-    /// Returns the stored checksum of `count` bytes at file offset `offset`. The last byte is the block's
+    /// Returns the stored checksum of the bytes at file offset `offset`. The last byte is the block's
     /// compression type.
-    func compute(_ start: UnsafePointer<UInt8>, _ count: Int, at offset: Int) -> UInt32 {
+    func compute(_ bytes: Span<UInt8>, at offset: Int) -> UInt32 {
         let plain: UInt32 =
             switch kind {
             case .none: 0
-            case .crc32c: Checksum.mask(Checksum.crc32c(start, count))
-            case .xxHash: XXH32(start, count, 0)
-            case .xxHash64: UInt32(truncatingIfNeeded: XXH64(start, count, 0))
+            case .crc32c: Checksum.mask(Checksum.crc32c(bytes))
+            case .xxHash: XXHash.hash32(bytes)
+            case .xxHash64: UInt32(truncatingIfNeeded: XXHash.hash64(bytes))
             case .xxh3:
                 // The last byte is not hashed but mixed in.
-                UInt32(truncatingIfNeeded: xxh3_fastest(start, count - 1))
-                    ^ (UInt32(start[count - 1]) &* 0x6b90_83d9)
+                UInt32(truncatingIfNeeded: XXHash.xxh3(bytes.extracting(droppingLast: 1)))
+                    ^ (UInt32(bytes[bytes.count - 1]) &* 0x6b90_83d9)
             }
         guard context != 0 else { return plain }
         let position = UInt64(truncatingIfNeeded: offset)
         let low = UInt32(truncatingIfNeeded: position)
         let high = UInt32(truncatingIfNeeded: position >> 32)
         return plain &+ (context ^ (low &+ high))
+    }
+}
+
+/// The calls into xxHash. They are sound because each reads only the span's bytes, during the call.
+private enum XXHash {
+    static func hash32(_ bytes: Span<UInt8>) -> UInt32 {
+        unsafe bytes.withUnsafeBytes { unsafe XXH32($0.baseAddress, $0.count, 0) }
+    }
+
+    static func hash64(_ bytes: Span<UInt8>) -> UInt64 {
+        unsafe bytes.withUnsafeBytes { unsafe XXH64($0.baseAddress, $0.count, 0) }
+    }
+
+    static func xxh3(_ bytes: Span<UInt8>) -> UInt64 {
+        unsafe bytes.withUnsafeBytes { unsafe xxh3_fastest($0.baseAddress, $0.count) }
     }
 }
 

@@ -40,14 +40,12 @@ extension DatabaseSnapshot {
         }
         guard areDisjoint else { return [] }
         // This cursor also shows deletions and overwritten values.
-        let others = MergingCursor(makeChildCursors(before: nil, skipping: Set(marked.map(\.number))))
+        var others = MergingCursor(makeChildCursors(before: nil, skipping: Set(marked.map(\.number))))
         return try marked.filter { table in
-            try withBytes(of: table.smallest.key) {
-                try others.seek(
-                    InternalKeyView(userKey: $0, userCount: table.smallest.key.count, trailer: .max))
-            }
-            guard let following = others.top else { return true }
-            return table.largest.key.lexicographicallyPrecedes(following.pointee.key.userBytes)
+            try others.seek(InternalKey(userKey: table.smallest.key, trailer: .max))
+            guard others.top.entry.isValid else { return true }
+            let largest = table.largest.key
+            return others.top.entry.userKey.compare(largest.span) > 0
         }
     }
 }

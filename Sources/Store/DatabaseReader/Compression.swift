@@ -1,5 +1,3 @@
-import CCompression
-
 /// The compression of a block, given by the byte that follows it. LevelDB uses only Snappy.
 enum Compression {
     case snappy, zlib, bzip2, lz4, zstandard
@@ -40,23 +38,19 @@ final class BlockScratch {
 
     private static let largestBlock = 1 << 30
 
-    private let buffer = ByteBuffer()
-    private var zstandard: OpaquePointer?
+    private var buffer = ByteBuffer()
+    private let decompressor = Decompressor()
 
-    deinit { if let zstandard { ZSTD_freeDCtx(zstandard) } }
-
-    var isUsed: Bool { buffer.capacity > 0 }
-
-    /// Decompresses a block. The result is valid until the next call.
+    /// Decompresses a block. The memory is reused if the previous result has been released.
     /// - Throws: `Problem` if the block is corrupt.
     func unpack(
-        _ block: UnsafeBufferPointer<UInt8>, _ compression: Compression, hasSize: Bool, dictionary: [UInt8]?,
+        _ block: Span<UInt8>, _ compression: Compression, hasSize: Bool, dictionary: [UInt8]?,
         file: String
-    ) throws -> UnsafeBufferPointer<UInt8> {
-        guard let start = block.baseAddress, block.count <= Self.largestBlock else {
+    ) throws -> ByteBuffer {
+        guard block.count <= Self.largestBlock else {
             throw Problem(reason: "compressed block of \(block.count) bytes")
         }
-        var reader = ByteReader(start, count: block.count)
+        var reader = ByteReader(block)
         guard let size = try Self.size(&reader, compression, hasSize: hasSize) else {
             return try unpackWithoutSize(block, compression, dictionary ?? [], file: file)
         }
@@ -65,12 +59,11 @@ final class BlockScratch {
             throw Problem(
                 reason: "\(compression) block of \(block.count) bytes that claims \(size) bytes of contents")
         }
-        try buffer.reserve(size, keeping: 0, for: file)
-        let input = UnsafeBufferPointer(start: reader.position, count: reader.remaining)
-        guard try run(compression, input, space: size, dictionary ?? []) == size else {
+        let input = block.extracting(droppingFirst: reader.position)
+        guard try run(compression, input, space: size, dictionary ?? [], file: file) == size else {
             throw Problem(reason: "malformed \(compression) block")
         }
-        return UnsafeBufferPointer(start: buffer.base, count: size)
+        return buffer
     }
 
     /// Reads the uncompressed size, or returns nil if the block does not store it.
@@ -81,11 +74,7 @@ final class BlockScratch {
         switch compression {
         case .snappy:
             // Snappy's own format begins with the size, so it is left in the input for the decompressor.
-            var count = 0
-            let isKnown = reader.position.withMemoryRebound(to: CChar.self, capacity: reader.remaining) {
-                snappy_uncompressed_length($0, reader.remaining, &count) == SNAPPY_OK
-            }
-            size = isKnown && count >= 0 ? count : nil
+            size = Decompressor.snappySize(of: reader.bytes(in: 0..<reader.remaining))
         case .zlib where !hasSize, .bzip2 where !hasSize:
             return nil
         case .lz4 where !hasSize:
@@ -99,14 +88,11 @@ final class BlockScratch {
 
     /// Decompresses a block of unknown size, retrying with ever larger buffers.
     private func unpackWithoutSize(
-        _ block: UnsafeBufferPointer<UInt8>, _ compression: Compression, _ dictionary: [UInt8], file: String
-    ) throws -> UnsafeBufferPointer<UInt8> {
+        _ block: Span<UInt8>, _ compression: Compression, _ dictionary: [UInt8], file: String
+    ) throws -> ByteBuffer {
         var space = block.count * 5 + 4096
         while space <= Self.largestBlock {
-            try buffer.reserve(space, keeping: 0, for: file)
-            if let size = try run(compression, block, space: space, dictionary) {
-                return UnsafeBufferPointer(start: buffer.base, count: size)
-            }
+            if try run(compression, block, space: space, dictionary, file: file) != nil { return buffer }
             space *= 4
         }
         throw Problem(reason: "\(compression) block with more than \(Self.largestBlock) bytes of contents")
@@ -115,90 +101,17 @@ final class BlockScratch {
     /// Returns the decompressed size, or nil if `space` is too small. A corrupt block can also appear to need
     /// more space.
     private func run(
-        _ compression: Compression, _ input: UnsafeBufferPointer<UInt8>, space: Int, _ dictionary: [UInt8]
+        _ compression: Compression, _ input: Span<UInt8>, space: Int, _ dictionary: [UInt8], file: String
     ) throws -> Int? {
-        let count: Int?
-        switch compression {
-        case .snappy: count = runSnappy(input, space)
-        case .lz4: count = runLZ4(input, space, dictionary)
-        case .zstandard: count = runZstandard(input, space, dictionary)
-        case .zlib: return try inflate(input, space, dictionary)
-        case .bzip2: return try runBZip2(input, space)
+        buffer.truncate(to: 0)
+        switch try decompressor.run(
+            compression, input, dictionary: dictionary, space: space, into: &buffer, for: file)
+        {
+        case .written(let count): return count
+        case .needsSpace: return nil
+        case .malformed: throw Problem(reason: "malformed \(compression) block")
+        case .outOfMemory: throw Problem(reason: "cannot allocate memory for a \(compression) block")
         }
-        guard let count else { throw Problem(reason: "malformed \(compression) block") }
-        return count
-    }
-
-    private func runSnappy(_ input: UnsafeBufferPointer<UInt8>, _ space: Int) -> Int? {
-        var count = space
-        let status = input.withMemoryRebound(to: CChar.self) { input in
-            buffer.base.withMemoryRebound(to: CChar.self, capacity: space) {
-                snappy_uncompress(input.baseAddress, input.count, $0, &count)
-            }
-        }
-        return status == SNAPPY_OK ? count : nil
-    }
-
-    private func runLZ4(_ input: UnsafeBufferPointer<UInt8>, _ space: Int, _ dictionary: [UInt8]) -> Int? {
-        let count = input.withMemoryRebound(to: CChar.self) { input in
-            buffer.base.withMemoryRebound(to: CChar.self, capacity: space) { output in
-                dictionary.withUnsafeBytes {
-                    LZ4_decompress_safe_usingDict(
-                        input.baseAddress, output, Int32(input.count), Int32(space),
-                        $0.baseAddress?.assumingMemoryBound(to: CChar.self), Int32(clamping: $0.count))
-                }
-            }
-        }
-        return count >= 0 ? Int(count) : nil
-    }
-
-    private func runZstandard(_ input: UnsafeBufferPointer<UInt8>, _ space: Int, _ dictionary: [UInt8])
-        -> Int?
-    {
-        let context = zstandard ?? ZSTD_createDCtx()
-        zstandard = context
-        let count = dictionary.withUnsafeBytes {
-            ZSTD_decompress_usingDict(
-                context, buffer.base, space, input.baseAddress, input.count, $0.baseAddress, $0.count)
-        }
-        return ZSTD_isError(count) == 0 ? count : nil
-    }
-
-    private func runBZip2(_ input: UnsafeBufferPointer<UInt8>, _ space: Int) throws -> Int? {
-        var count = UInt32(space)
-        let status = input.withMemoryRebound(to: CChar.self) { input in
-            buffer.base.withMemoryRebound(to: CChar.self, capacity: space) {
-                BZ2_bzBuffToBuffDecompress(
-                    $0, &count, UnsafeMutablePointer(mutating: input.baseAddress), UInt32(input.count), 0, 0)
-            }
-        }
-        if status == BZ_OUTBUFF_FULL { return nil }
-        guard status == BZ_OK else { throw Problem(reason: "malformed bzip2 block") }
-        return Int(count)
-    }
-
-    /// RocksDB stores a raw deflate stream, with a window of 2^14 bytes.
-    private func inflate(_ input: UnsafeBufferPointer<UInt8>, _ space: Int, _ dictionary: [UInt8]) throws
-        -> Int?
-    {
-        var stream = z_stream()
-        guard inflateInit2_(&stream, -14, ZLIB_VERSION, Int32(MemoryLayout<z_stream>.size)) == Z_OK else {
-            throw Problem(reason: "cannot allocate memory for a zlib block")
-        }
-        defer { inflateEnd(&stream) }
-        if !dictionary.isEmpty {
-            inflateSetDictionary(&stream, dictionary, UInt32(clamping: dictionary.count))
-        }
-        stream.next_in = UnsafeMutablePointer(mutating: input.baseAddress)
-        stream.avail_in = UInt32(input.count)
-        stream.next_out = buffer.base
-        stream.avail_out = UInt32(space)
-        let status = CCompression.inflate(&stream, Z_FINISH)
-        if status == Z_STREAM_END { return space - Int(stream.avail_out) }
-        guard status == Z_BUF_ERROR || status == Z_OK, stream.avail_out == 0 else {
-            throw Problem(reason: "malformed zlib block")
-        }
-        return nil
     }
 }
 
@@ -206,56 +119,50 @@ final class BlockScratch {
 final class RecordUnpacker {
     private static let largestRecord = 1 << 30
 
-    private let context: OpaquePointer
-    private let buffer = ByteBuffer()
+    private let decompressor = Decompressor()
+    private var buffer = ByteBuffer()
 
     /// `type` is the record that says how the others are compressed.
-    init(_ type: UnsafeBufferPointer<UInt8>, file: String, offset: Int) throws {
-        guard let start = type.baseAddress, type.count >= 4 else {
+    init(_ type: ByteBuffer, file: String, offset: Int) throws {
+        guard type.count >= 4 else {
             throw DatabaseReaderError(
                 .corruption, file: file, offset: offset,
                 reason: "malformed log compression record")
         }
-        let number = loadFixed32(start)
+        let number = type.span.fixed32(at: 0)
         guard let compression = UInt8(exactly: number).flatMap(Compression.init), compression == .zstandard
         else {
             throw DatabaseReaderError(
                 .unsupported, file: file, offset: offset, reason: "log with unknown compression \(number)")
         }
-        guard let context = ZSTD_createDCtx() else {
+    }
+
+    /// Decompresses a record. The memory is reused if the previous result has been released.
+    func unpack(_ record: Span<UInt8>, file: String, offset: Int) throws -> ByteBuffer {
+        guard decompressor.beginFrame() else {
             throw DatabaseReaderError(
                 .unreadable, file: file, reason: "cannot allocate memory for decompression")
         }
-        self.context = context
-    }
-
-    deinit { ZSTD_freeDCtx(context) }
-
-    /// Decompresses a record. The result is valid until the next call.
-    func unpack(_ record: UnsafeBufferPointer<UInt8>, file: String, offset: Int) throws
-        -> UnsafeBufferPointer<UInt8>
-    {
-        ZSTD_DCtx_reset(context, ZSTD_reset_session_only)
-        var input = ZSTD_inBuffer(src: record.baseAddress, size: record.count, pos: 0)
-        var used = 0
-        var left = record.count
-        while left > 0 {
+        buffer.truncate(to: 0)
+        var position = 0
+        var isComplete = record.isEmpty
+        while !isComplete {
+            let used = buffer.count
             // The buffer grows with the actual output, not with the size that the frame claims.
             guard used < Self.largestRecord else {
                 throw DatabaseReaderError(
                     .corruption, file: file, offset: offset,
                     reason: "compressed record with more than \(Self.largestRecord) bytes of contents")
             }
-            try buffer.reserve(max(used * 2, used + record.count * 2, 64 << 10), keeping: used, for: file)
-            var output = ZSTD_outBuffer(dst: buffer.base + used, size: buffer.capacity - used, pos: 0)
-            left = ZSTD_decompressStream(context, &output, &input)
-            let isStuck = output.pos == 0 && input.pos == input.size
-            guard ZSTD_isError(left) == 0, !isStuck || left == 0 else {
+            try buffer.reserve(max(used, record.count * 2, (64 << 10) - used), for: file)
+            let left = try decompressor.continueFrame(record, from: &position, into: &buffer, for: file)
+            let isStuck = buffer.count == used && position == record.count
+            isComplete = left == 0
+            guard left != nil, !isStuck || isComplete else {
                 throw DatabaseReaderError(
                     .corruption, file: file, offset: offset, reason: "malformed compressed record")
             }
-            used += output.pos
         }
-        return UnsafeBufferPointer(start: buffer.base, count: used)
+        return buffer
     }
 }

@@ -168,11 +168,11 @@ public final class DatabaseSnapshot: Sendable {
     }
 
     /// Returns a cursor for the logs, for each table of level 0, and for each further level.
-    func makeChildCursors(before limit: [UInt8]?, skipping numbers: Set<UInt64>) -> [InternalCursor] {
+    func makeChildCursors(before limit: [UInt8]?, skipping numbers: Set<UInt64>) -> [EntrySource] {
         let tables = numbers.isEmpty ? tables : tables.map { $0.filter { !numbers.contains($0.meta.number) } }
         let count = tables[0].count + tables.count
         let readahead = max(32 << 10, min(ReadWindow.usualReadahead, Self.readaheadBudget / count))
-        var children: [InternalCursor] = []
+        var children: [EntrySource] = []
         if !memTable.entries.isEmpty { children.append(MemTableCursor(memTable)) }
         let runs = tables[0].map { [$0] } + tables.dropFirst().filter { !$0.isEmpty }
         for run in runs {
@@ -183,22 +183,26 @@ public final class DatabaseSnapshot: Sendable {
 
     /// The newest value of `key`; nil if it has none.
     /// - Throws: ``DatabaseReaderError`` if a block that the lookup needs is corrupt or unreadable.
-    public func get(_ key: [UInt8]) throws -> [UInt8]? { try withValue(of: key) { Array($0) } }
+    public func get(_ key: [UInt8]) throws -> [UInt8]? {
+        guard let hit = try find(key) else { return nil }
+        return Array(copying: hit.entry.value)
+    }
 
     /// Calls `body` with the newest value of `key`, which is valid only during the call. Returns nil if there is none.
     package func withValue<Result>(of key: [UInt8], _ body: (UnsafeRawBufferPointer) -> Result) throws
         -> Result?
     {
-        let hit = try withBytes(of: key) { start in
-            // A type byte of 0xff sorts before both puts and deletions with the same sequence number.
-            let target = InternalKeyView(
-                userKey: start, userCount: key.count, trailer: lastSequence << 8 | 0xff)
-            return try PointLookup(target: target, cache: cache, deletedRanges: deletedRanges.ranges())
-                .find(memTable: memTable, tables: tables)
-        }
-        guard let hit else { return nil }
+        guard let hit = try find(key) else { return nil }
+        // Sound because `hit` owns the bytes, and outlives the call.
         defer { extendLifetime(hit) }
-        return body(UnsafeRawBufferPointer(hit.value))
+        return unsafe body(hit.entry.lent.value)
+    }
+
+    private func find(_ key: [UInt8]) throws -> InternalCursor? {
+        // A type byte of 0xff sorts before both puts and deletions with the same sequence number.
+        let target = InternalKey(userKey: key, trailer: lastSequence << 8 | 0xff)
+        return try PointLookup(target: target, cache: cache, deletedRanges: deletedRanges.ranges())
+            .find(memTable: memTable, tables: tables)
     }
 
     /// About how many bytes on disk the keys from `from` up to and not including `to` take, to the
@@ -212,18 +216,16 @@ public final class DatabaseSnapshot: Sendable {
 
     /// Bytes in tables before `key`.
     private func approximateOffset(of key: [UInt8]) -> UInt64 {
-        withBytes(of: key) { start in
-            let target = InternalKeyView(userKey: start, userCount: key.count, trailer: .max)
-            var total: UInt64 = 0
-            for table in tables.joined() where table.meta.smallest.compare(target) <= 0 {
-                if table.meta.largest.compare(target) <= 0 {
-                    total &+= UInt64(table.meta.size)
-                } else {
-                    let offset = try? cache.reader(for: table).approximateOffset(of: target)
-                    total &+= UInt64(offset ?? 0)
-                }
+        let target = InternalKey(userKey: key, trailer: .max)
+        var total: UInt64 = 0
+        for table in tables.joined() where table.meta.smallest.compare(target) <= 0 {
+            if table.meta.largest.compare(target) <= 0 {
+                total &+= UInt64(table.meta.size)
+            } else {
+                let offset = try? cache.reader(for: table).approximateOffset(of: target)
+                total &+= UInt64(offset ?? 0)
             }
-            return total
         }
+        return total
     }
 }

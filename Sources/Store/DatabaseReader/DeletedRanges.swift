@@ -49,12 +49,12 @@ struct DeletedRanges: Sendable {
             let middle = low + (high - low) / 2
             if Self.compare(pieces[middle].end, key) <= 0 { low = middle + 1 } else { high = middle }
         }
-        return low < pieces.count && Self.compare(pieces[low].start, key) <= 0
-            && pieces[low].sequence > key.trailer >> 8
+        guard low < pieces.count, Self.compare(pieces[low].start, key) <= 0 else { return false }
+        return pieces[low].sequence > key.trailer >> 8
     }
 
     private static func compare(_ bound: [UInt8], _ key: InternalKeyView) -> Int {
-        withBytes(of: bound) { compareBytes($0, bound.count, key.userKey, key.userCount) }
+        bound.span.compare(key.userKey)
     }
 }
 
@@ -73,31 +73,28 @@ extension TableFile {
         let last = meta.largest.userKey + (isOpen ? [] : [0])
         var ranges: [DeletedRange] = []
         var bytes = 0
-        try MetaBlockReader(file: file, decoder: layout.decoder).withContents(of: block) { contents in
-            let storage = CurrentEntry.makeStorage()
-            defer { storage.deallocate() }
-            let cursor = BlockCursor(storage: storage)
-            try cursor.attach(
-                contents, file: file.displayName, blockOffset: block.offset,
-                commonSequence: layout.commonSequence)
-            try cursor.seekToFirst()
-            while storage.pointee.isValid {
-                var range = DeletedRange(
-                    start: Array(storage.pointee.key.userBytes), end: Array(storage.pointee.value),
-                    sequence: storage.pointee.key.trailer >> 8)
-                if range.start.lexicographicallyPrecedes(meta.smallest.userKey) {
-                    range.start = meta.smallest.userKey
-                }
-                if last.lexicographicallyPrecedes(range.end) { range.end = last }
-                bytes += range.start.count + range.end.count
-                guard bytes <= Self.mostRangeBytes else {
-                    throw DatabaseReaderError(
-                        .unsupported, file: file.displayName, offset: block.offset,
-                        reason: "deleted ranges of more than \(Self.mostRangeBytes) bytes")
-                }
-                ranges.append(range)
-                try cursor.next()
+        let contents = try layout.decoder.read(block, from: file)
+        var cursor = BlockCursor()
+        try cursor.attach(
+            contents, file: file.displayName, blockOffset: block.offset,
+            commonSequence: layout.commonSequence)
+        try cursor.seekToFirst()
+        while cursor.isValid {
+            var range = DeletedRange(
+                start: Array(copying: cursor.userKey), end: Array(copying: cursor.value),
+                sequence: cursor.trailer >> 8)
+            if range.start.lexicographicallyPrecedes(meta.smallest.userKey) {
+                range.start = meta.smallest.userKey
             }
+            if last.lexicographicallyPrecedes(range.end) { range.end = last }
+            bytes += range.start.count + range.end.count
+            guard bytes <= Self.mostRangeBytes else {
+                throw DatabaseReaderError(
+                    .unsupported, file: file.displayName, offset: block.offset,
+                    reason: "deleted ranges of more than \(Self.mostRangeBytes) bytes")
+            }
+            ranges.append(range)
+            try cursor.next()
         }
         return ranges
     }

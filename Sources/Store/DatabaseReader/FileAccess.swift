@@ -17,7 +17,8 @@ private func openForReading(_ name: String, in directory: Int32, flags: Int32 = 
     let plain = O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK | flags
     var mode = plain | openWithoutAccessTime
     while true {
-        let descriptor = openat(directory, name.cephCString, mode)
+        // Sound because `openat` only reads the terminated name, during the call.
+        let descriptor = unsafe openat(directory, name.cephCString, mode)
         if descriptor >= 0 { return descriptor }
         if errno == EPERM, mode != plain {
             mode = plain
@@ -50,7 +51,8 @@ package func contentsIfReadable(of path: String, limit: Int = 4096) -> [UInt8]? 
     guard descriptor >= 0 else { return nil }
     defer { close(descriptor) }
     var bytes = [UInt8](repeating: 0, count: limit)
-    let count = read(descriptor, &bytes, limit)
+    // Sound because the array has `limit` bytes.
+    let count = unsafe read(descriptor, &bytes, limit)
     return count >= 0 ? Array(bytes[..<count]) : nil
 }
 
@@ -104,11 +106,28 @@ final class ReadOnlyFile: Sendable {
         }
     }
 
-    /// Reads exactly `count` bytes at `offset`; a file that ends before them is corrupt.
-    func read(into target: UnsafeMutablePointer<UInt8>, count: Int, at offset: Int) throws {
+    /// Returns exactly `count` bytes at `offset`; a file that ends before them is corrupt.
+    func read(count: Int, at offset: Int) throws -> ByteBuffer {
+        var buffer = ByteBuffer()
+        try read(count: count, at: offset, appendingTo: &buffer)
+        return buffer
+    }
+
+    /// Sound because `fill` throws unless it has written all bytes.
+    func read(count: Int, at offset: Int, appendingTo buffer: inout ByteBuffer) throws {
+        try unsafe buffer.append(atMost: count, for: displayName) { target in
+            try unsafe fill(target, from: offset)
+            return count
+        }
+    }
+
+    /// Sound because `pread` gets the unwritten rest of `target` with its size.
+    private func fill(_ target: UnsafeMutableRawBufferPointer, from offset: Int) throws {
+        let count = target.count
         var done = 0
         while done < count {
-            let got = pread(descriptor, target + done, count - done, off_t(offset + done))
+            let got = unsafe pread(
+                descriptor, target.baseAddress?.advanced(by: done), count - done, off_t(offset + done))
             if got > 0 {
                 done += got
             } else if got == 0 {

@@ -42,11 +42,12 @@ enum ForgottenTables {
                 in: directory)
         else { return nil }
         var newest: UInt64?
+        var entry = BlockCursor()
         let cursor = SalvagedTableCursor(table) { _ in }
-        cursor.seekToFirst()
-        while cursor.isValid {
-            newest = max(newest ?? 0, cursor.key.trailer >> 8)
-            cursor.next()
+        cursor.seekToFirst(&entry)
+        while entry.isValid {
+            newest = max(newest ?? 0, entry.trailer >> 8)
+            cursor.next(&entry)
         }
         return newest
     }

@@ -13,73 +13,69 @@ struct IndexEncoding: Sendable {
 }
 
 /// Walks an index block. Each entry has a block's handle and a key that is not before that block's last key.
-final class IndexBlockCursor {
-    /// Holds the key of the current entry.
-    private let keyBuffer = ByteBuffer()
-    private var keyCount = 0
+struct IndexBlockCursor {
+    /// The key of the current entry.
+    private var key = ByteBuffer()
     private var form = IndexEncoding()
-    private var base: UnsafePointer<UInt8>
+    /// The block, and the part of it before the restarts.
+    private var block = ByteBuffer()
+    private var entries = ByteBuffer()
+    private var layout = BlockLayout.empty
     private var file = ""
     private var blockOffset = 0
     /// No block of the table ends after this.
     private var limit = 0
-    private var entriesEnd = 0
-    private var restartCount = 0
     private var nextEntry = 0
 
     /// The handle of the current entry's block; nil if the cursor is invalid.
     private(set) var handle: BlockHandle?
 
-    init() { base = UnsafePointer(keyBuffer.base) }
-
-    /// Switches to another block and leaves the cursor invalid. The block's bytes must not move while in use.
-    func attach(
-        _ block: UnsafeBufferPointer<UInt8>, _ form: IndexEncoding, file: String, blockOffset: Int, limit: Int
+    /// Switches to another block and leaves the cursor invalid.
+    mutating func attach(
+        _ block: ByteBuffer, _ form: IndexEncoding, file: String, blockOffset: Int, limit: Int
     ) throws {
-        handle = nil
+        detach()
         self.form = form
         self.file = file
         self.blockOffset = blockOffset
         self.limit = limit
-        do {
-            let blockLayout = try BlockLayout(block)
-            base = block.baseAddress ?? base
-            entriesEnd = blockLayout.entriesEnd
-            restartCount = blockLayout.restartCount
-        } catch let malformed as BlockLayout.Malformed {
-            throw DatabaseReaderError(
-                malformed.kind, file: file, offset: blockOffset, reason: malformed.reason)
-        }
-        nextEntry = entriesEnd
+        layout = try BlockLayout(block.span, file: file, offset: blockOffset)
+        self.block = block
+        entries = block[0..<layout.entriesEnd]
+        nextEntry = entries.count
     }
 
-    /// Releases the block, so that its bytes may be freed.
-    func detach() {
+    /// Releases the block, so that its memory can be reused.
+    mutating func detach() {
         handle = nil
-        (entriesEnd, restartCount, nextEntry) = (0, 0, 0)
+        block = ByteBuffer()
+        entries = ByteBuffer()
+        layout = .empty
+        nextEntry = 0
     }
 
-    func seekToFirst() throws {
+    mutating func seekToFirst() throws {
         nextEntry = 0
         try restart()
     }
 
     /// Moves to the first entry whose key is not before `target`: its block is the first that can hold it.
-    func seek(_ target: InternalKeyView) throws {
+    mutating func seek(_ target: InternalKey) throws {
         var low = 0
-        var high = restartCount - 1
+        var high = layout.restartCount - 1
         while low < high {
             let middle = low + (high - low + 1) / 2
             let header = try self.header(at: try restartOffset(middle))
-            guard header.shared == 0, let order = compare(header.rest, header.unshared, target) else {
+            guard header.shared == 0, let order = compare(entries.span.extracting(header.keyRange), target)
+            else {
                 throw corruption("restart \(middle) points to a malformed entry")
             }
             if order < 0 { low = middle } else { high = middle - 1 }
         }
-        nextEntry = restartCount > 0 ? try restartOffset(low) : entriesEnd
+        nextEntry = layout.restartCount > 0 ? try restartOffset(low) : entries.count
         try restart()
         while handle != nil {
-            guard let order = compare(UnsafePointer(keyBuffer.base), keyCount, target) else {
+            guard let order = compare(key.span, target) else {
                 throw corruption("index entry with a malformed key")
             }
             if order >= 0 { return }
@@ -87,40 +83,44 @@ final class IndexBlockCursor {
         }
     }
 
-    private func restart() throws {
-        keyCount = 0
+    private mutating func restart() throws {
+        key.truncate(to: 0)
         handle = nil
         try next()
     }
 
     /// Moves to the next entry. After the last entry the cursor becomes invalid.
-    func next() throws {
+    mutating func next() throws {
         let previous = handle
         handle = nil
-        guard nextEntry < entriesEnd else { return }
+        guard nextEntry < entries.count else { return }
         let header = try self.header(at: nextEntry)
-        guard header.shared <= keyCount else {
+        guard header.shared <= key.count else {
             throw corruption("malformed entry at \(nextEntry) bytes into the block")
         }
-        keyCount = header.shared + header.unshared
-        try keyBuffer.reserve(keyCount, keeping: header.shared, for: file)
-        (keyBuffer.base + header.shared).update(from: header.rest, count: header.unshared)
-        let value = header.rest + header.unshared
-        var reader = ByteReader(value, count: base + entriesEnd - value)
-        if form.hasShortHandles, header.shared > 0 {
-            handle = previous.flatMap { Self.handle(after: $0, &reader, limit: limit) }
-        } else {
+        try key.replace(after: header.shared, with: header.keyRange, of: entries, for: file)
+        let value = try value(of: header, after: previous)
+        handle = value.handle
+        nextEntry = value.end
+    }
+
+    /// Decodes an entry's value, and returns its handle and the offset of the next entry.
+    private func value(of header: EntryHeader, after previous: BlockHandle?) throws -> (
+        handle: BlockHandle, end: Int
+    ) {
+        var reader = ByteReader(entries.span, from: header.valueRange.lowerBound)
+        var handle: BlockHandle?
+        if !form.hasShortHandles || header.shared == 0 {
             handle = BlockHandle(&reader, limit: limit)
+        } else if let previous {
+            handle = Self.handle(after: previous, &reader, limit: limit)
         }
-        guard handle != nil else { throw corruption("index entry with a block handle outside of the table") }
-        guard form.hasShortHandles else {
-            nextEntry = value + header.valueCount - base
-            return
-        }
+        guard let handle else { throw corruption("index entry with a block handle outside of the table") }
+        guard form.hasShortHandles else { return (handle, header.valueRange.upperBound) }
         if form.hasFirstKeys, reader.lengthPrefixed() == nil {
             throw corruption("index entry with a malformed first key")
         }
-        nextEntry = reader.position - base
+        return (handle, reader.position)
     }
 
     /// Decodes the handle of the block after `previous` from a zigzag-encoded difference in size.
@@ -136,21 +136,21 @@ final class IndexBlockCursor {
     private func header(at offset: Int) throws -> EntryHeader {
         let header =
             form.hasShortHandles
-            ? EntryHeader(withoutValueCount: base + offset, end: base + entriesEnd)
-            : EntryHeader(base + offset, end: base + entriesEnd)
+            ? EntryHeader(withoutValueCount: entries.span, at: offset)
+            : EntryHeader(entries.span, at: offset)
         guard let header else { throw corruption("malformed entry at \(offset) bytes into the block") }
         return header
     }
 
     /// Compares an index key with `target`. Returns nil if an internal key is too short to have a trailer.
-    private func compare(_ key: UnsafePointer<UInt8>, _ count: Int, _ target: InternalKeyView) -> Int? {
-        guard form.hasInternalKeys else { return compareBytes(key, count, target.userKey, target.userCount) }
-        return count >= 8 ? InternalKeyView(encoded: key, count: count).compare(target) : nil
+    private func compare(_ key: Span<UInt8>, _ target: InternalKey) -> Int? {
+        guard form.hasInternalKeys else { return key.compare(target.userKey.span) }
+        guard key.count >= 8 else { return nil }
+        return InternalKeyView(encoded: key).compare(target.view)
     }
 
     private func restartOffset(_ index: Int) throws -> Int {
-        let offset = Int(loadFixed32(base + (entriesEnd + index * 4)))
-        guard offset < entriesEnd || (offset == 0 && entriesEnd == 0) else {
+        guard let offset = layout.restartOffset(index, in: block.span) else {
             throw corruption("restart \(index) points outside of the block's entries")
         }
         return offset

@@ -1,53 +1,41 @@
-/// The entry that an internal cursor is at; borrowed until the cursor moves.
-struct CurrentEntry {
-    var isValid = false
-    var key: InternalKeyView
-    var value = UnsafeBufferPointer<UInt8>(start: nil, count: 0)
+/// Walks entries in the order of internal keys.
+///
+/// The position is a value, apart from the object that supplies the entries. The merge reads it several times in each
+/// step, and a value needs neither reference counting nor exclusivity checks at run time.
+struct InternalCursor {
+    private let source: EntrySource
+    private(set) var entry = BlockCursor()
 
-    /// Allocates storage for an entry, initially invalid.
-    static func makeStorage() -> UnsafeMutablePointer<CurrentEntry> {
-        let storage = UnsafeMutablePointer<CurrentEntry>.allocate(capacity: 1)
-        // An empty key still needs a non-nil address, so it borrows the allocation's own.
-        let somewhere = UnsafeRawPointer(storage).assumingMemoryBound(to: UInt8.self)
-        let key = InternalKeyView(userKey: somewhere, userCount: 0, trailer: 0)
-        storage.initialize(to: CurrentEntry(key: key))
-        return storage
-    }
-}
+    /// The cursor's position among the children of a merge.
+    let rank: Int
 
-/// Walks entries in the order of internal keys. The current entry is at a fixed address, not in properties:
-/// the merge reads it several times in each step, and a pointer avoids reference counting.
-class InternalCursor {
-    final let entry: UnsafeMutablePointer<CurrentEntry>
-
-    /// Takes ownership of storage from `CurrentEntry.makeStorage`.
-    init(storage: UnsafeMutablePointer<CurrentEntry>) {
-        entry = storage
-    }
-
-    deinit { entry.deallocate() }
-
-    final var isValid: Bool {
-        @inline(__always) get { entry.pointee.isValid }
-        @inline(__always) set { entry.pointee.isValid = newValue }
-    }
-    final var key: InternalKeyView {
-        @inline(__always) get { entry.pointee.key }
-        @inline(__always) set { entry.pointee.key = newValue }
-    }
-    final var value: UnsafeBufferPointer<UInt8> {
-        @inline(__always) get { entry.pointee.value }
-        @inline(__always) set { entry.pointee.value = newValue }
+    init(_ source: EntrySource, rank: Int = 0) {
+        self.source = source
+        self.rank = rank
     }
 
     /// Where the current entry comes from, for messages.
-    var location: (file: String, offset: Int?) { ("", nil) }
+    var location: (file: String, offset: Int?) { source.location(of: entry) }
 
-    func seekToFirst() throws {}
+    mutating func seekToFirst() throws { try source.seekToFirst(&entry) }
 
     /// Moves to the first entry at or after `target`.
-    func seek(_ target: InternalKeyView) throws {}
+    mutating func seek(_ target: InternalKey) throws { try source.seek(target, &entry) }
 
     /// Moves to the next entry. The cursor must be valid.
-    func next() throws {}
+    @inline(__always)
+    mutating func next() throws { try source.next(&entry) }
+
+    mutating func invalidate() { entry.detach() }
+}
+
+/// Supplies the entries of one `InternalCursor`. The base class has no entries.
+class EntrySource {
+    func location(of entry: BlockCursor) -> (file: String, offset: Int?) { (entry.file, entry.blockOffset) }
+
+    func seekToFirst(_ entry: inout BlockCursor) throws {}
+
+    func seek(_ target: InternalKey, _ entry: inout BlockCursor) throws {}
+
+    func next(_ entry: inout BlockCursor) throws {}
 }

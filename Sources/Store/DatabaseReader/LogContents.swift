@@ -74,7 +74,7 @@ struct LogContents {
         let file = LogFile(log.file, number: log.number, limit: size)
         var hole: LogHole?
         do {
-            try file.forEachRecord { try replay.apply($0, at: $1) }
+            try file.forEachRecord { try replay.apply($0.span, at: $1) }
         } catch let error as DatabaseReaderError {
             hole = try LogHole(causing: error, in: file, named: log.name, after: replay.lastSequence)
             guard let hole, hole.isOldPadding || isUnsynced(hole) else { throw error }

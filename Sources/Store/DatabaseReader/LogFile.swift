@@ -56,8 +56,8 @@ final class LogFile {
         window.attach(file, limit: limit)
     }
 
-    /// Calls `body` with each record's bytes, valid during the call, and its offset in the file.
-    func forEachRecord(_ body: (UnsafeBufferPointer<UInt8>, Int) throws -> Void) throws {
+    /// Calls `body` with each record's bytes and its offset in the file.
+    func forEachRecord(_ body: (ByteBuffer, Int) throws -> Void) throws {
         var blockStart = consumed - consumed % Self.blockSize
         var offset = consumed % Self.blockSize
         while blockStart < limit {
@@ -75,13 +75,13 @@ final class LogFile {
 
     /// Reads the records of one block. Returns false if the log ends in this block.
     private func readBlock(
-        _ block: UnsafePointer<UInt8>, offset: Int, count: Int, at blockStart: Int,
-        _ body: (UnsafeBufferPointer<UInt8>, Int) throws -> Void
+        _ block: ByteBuffer, offset: Int, count: Int, at blockStart: Int,
+        _ body: (ByteBuffer, Int) throws -> Void
     ) throws -> Bool {
         var offset = offset
         while count - offset >= LogPiece.headerSize {
             let position = blockStart + offset
-            let piece = LogPiece(block + offset, isOfLog: number != nil)
+            let piece = LogPiece(block[offset...], isOfLog: number != nil)
             if piece.type == 0, !isRecycled, zerosStart == nil,
                 (0..<6).contains(where: { block[offset + $0] != 0 })
             {
@@ -91,7 +91,7 @@ final class LogFile {
             }
             if piece.isZero {
                 guard isRecycled else {
-                    try requireZeros(block + offset, count: count - offset, at: position)
+                    try requireZeros(block[offset...], at: position)
                     return true
                 }
                 // The zeros are padding before the next block, or else the end of the old log's data.
@@ -116,7 +116,7 @@ final class LogFile {
             guard piece.size <= count - offset else {
                 // The remains of a recycled log can contain anything.
                 if !isRecycled {
-                    try requireLast(block + offset, piece, available: count - offset, at: position)
+                    try requireLast(block[offset...], piece, available: count - offset, at: position)
                 }
                 cutOff = recordStart ?? position
                 return false
@@ -135,7 +135,7 @@ final class LogFile {
     /// Verifies that a piece that runs past the end of the file is truncated rather than corrupt. It is
     /// corrupt if its type is unknown, or if intact pieces follow that are not part of a value.
     private func requireLast(
-        _ start: UnsafePointer<UInt8>, _ piece: LogPiece, available: Int, at position: Int
+        _ start: ByteBuffer, _ piece: LogPiece, available: Int, at position: Int
     ) throws {
         guard piece.kind != nil else { throw corruption(position, "record of unknown type \(piece.type)") }
         guard available > LogPiece.headerSize else { return }
@@ -146,23 +146,23 @@ final class LogFile {
             case .isCutOff: return
             case .isFalse:
                 throw corruption(
-                    position, "record of \(piece.payload.count) bytes, but its batch ends earlier")
+                    position, "record of \(piece.length) bytes, but its batch ends earlier")
             case .isUnknown: break
             }
         }
         for offset in 1..<available - LogPiece.headerSize {
-            let next = LogPiece(start + offset, isOfLog: number != nil)
+            let next = LogPiece(start[offset...], isOfLog: number != nil)
             let rest = available - offset
-            guard next.isData, next.size <= rest, !next.payload.isEmpty,
+            guard next.isData, next.size <= rest, next.length > 0,
                 !next.isNumbered || next.isOf(number, available: rest),
                 next.problem(space: rest, available: rest) == nil
             else { continue }
             throw corruption(
-                position, "record of \(piece.payload.count) bytes, and another one begins within it")
+                position, "record of \(piece.length) bytes, and another one begins within it")
         }
     }
 
-    private func requireIntactHeader(_ start: UnsafePointer<UInt8>, available: Int, at position: Int) throws {
+    private func requireIntactHeader(_ start: ByteBuffer, available: Int, at position: Int) throws {
         guard try pieces.repaired(at: start, available: available, isOfLog: number != nil) == nil else {
             hasCorruptHeader = true
             throw corruption(position, "record whose length or type is corrupt")
@@ -179,7 +179,8 @@ final class LogFile {
     private func requireZeros(from sector: Int, in position: Int, otherwise reason: String) throws {
         guard number != nil, sector > position else { throw corruption(position, reason) }
         for offset in stride(from: sector, to: limit, by: Self.blockSize) {
-            guard try bytes(from: offset, to: offset + Self.blockSize).allSatisfy({ $0 == 0 }) else {
+            let chunk = try bytes(from: offset, to: offset + Self.blockSize)
+            guard chunk.span.isAllZeros else {
                 throw corruption(position, reason)
             }
         }
@@ -188,12 +189,10 @@ final class LogFile {
     /// Verifies that a piece ends in zeros because its write was interrupted. A corrupt length can also reach into the padding.
     private func requireTorn(at position: Int) throws {
         let rest = try bytes(from: position, to: (position / Self.blockSize + 1) * Self.blockSize)
-        guard let start = rest.baseAddress, let lastWritten = rest.lastIndex(where: { $0 != 0 }) else {
-            return
-        }
-        try requireIntactHeader(start, available: rest.count, at: position)
-        let piece = LogPiece(start, isOfLog: true)
-        try requireLast(start, piece, available: lastWritten + 1, at: position)
+        guard let lastWritten = (0..<rest.count).last(where: { rest[$0] != 0 }) else { return }
+        try requireIntactHeader(rest, available: rest.count, at: position)
+        let piece = LogPiece(rest, isOfLog: true)
+        try requireLast(rest, piece, available: lastWritten + 1, at: position)
     }
 
     /// Ends a write-ahead log at a piece that was written only in part, over zeros. Returns false.
@@ -203,16 +202,13 @@ final class LogFile {
         return false
     }
 
-    /// The bytes up to `end` or the limit. Earlier results of the window become invalid.
-    private func bytes(from start: Int, to end: Int) throws -> UnsafeBufferPointer<UInt8> {
-        let count = min(end, limit) - start
-        return UnsafeBufferPointer(start: try window.bytes(at: start, count: count), count: count)
+    /// The bytes up to `end` or the limit.
+    private func bytes(from start: Int, to end: Int) throws -> ByteBuffer {
+        try window.bytes(at: start, count: min(end, limit) - start)
     }
 
-    private func requireZeros(_ start: UnsafePointer<UInt8>, count: Int, at position: Int) throws {
-        for index in 0..<count where start[index] != 0 {
-            throw corruption(position, "record of type 0")
-        }
+    private func requireZeros(_ bytes: ByteBuffer, at position: Int) throws {
+        guard bytes.span.isAllZeros else { throw corruption(position, "record of type 0") }
         if zerosStart == nil { zerosStart = position }
     }
 
@@ -235,7 +231,7 @@ final class LogFile {
     }
 
     private func take(
-        _ piece: LogPiece, at position: Int, _ body: (UnsafeBufferPointer<UInt8>, Int) throws -> Void
+        _ piece: LogPiece, at position: Int, _ body: (ByteBuffer, Int) throws -> Void
     ) throws {
         switch piece.kind {
         case .full, .first:
@@ -272,11 +268,11 @@ final class LogFile {
     }
 
     private func hand(
-        _ record: UnsafeBufferPointer<UInt8>, at position: Int,
-        to body: (UnsafeBufferPointer<UInt8>, Int) throws -> Void
+        _ record: ByteBuffer, at position: Int,
+        to body: (ByteBuffer, Int) throws -> Void
     ) throws {
         guard let unpacker else { return try body(record, position) }
-        try body(unpacker.unpack(record, file: file.displayName, offset: position), position)
+        try body(unpacker.unpack(record.span, file: file.displayName, offset: position), position)
     }
 
     private func corruption(_ position: Int, _ reason: String) -> DatabaseReaderError {

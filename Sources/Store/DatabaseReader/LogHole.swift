@@ -37,9 +37,8 @@ package struct LogHole: Sendable {
         let isInPaddedBlock =
             log.limit.isMultiple(of: LogFile.blockSize) && offset >= log.limit - LogFile.blockSize
         guard isInPaddedBlock, !offset.isMultiple(of: sectorSize) else { return false }
-        var restOfSector = [UInt8](repeating: 0, count: sectorSize - offset % sectorSize)
-        try log.file.read(into: &restOfSector, count: restOfSector.count, at: offset)
-        return restOfSector.allSatisfy { $0 == 0 }
+        let restOfSector = try log.file.read(count: sectorSize - offset % sectorSize, at: offset)
+        return restOfSector.span.isAllZeros
     }
 
     /// Whether the piece at `offset` overlaps a sector of zeros, or begins with the end of one. Zeros after the piece
@@ -47,15 +46,14 @@ package struct LogHole: Sendable {
     private static func hasZeroSector(_ file: ReadOnlyFile, from offset: Int, size: Int) throws -> Bool {
         let blockEnd = min(offset - offset % LogFile.blockSize + LogFile.blockSize, size)
         guard offset + LogPiece.headerSize <= blockEnd else { return false }
-        var bytes = [UInt8](repeating: 0, count: blockEnd - offset)
-        try file.read(into: &bytes, count: bytes.count, at: offset)
+        var bytes = try file.read(count: blockEnd - offset, at: offset)
         let pieceEnd = offset + LogPiece(bytes, isOfLog: true).size
         // A lost sector can only shorten the length in a header.
         guard (pieceEnd - 1) / LogFile.blockSize == offset / LogFile.blockSize else { return false }
         let sectorEnd = (pieceEnd + sectorSize - 1) / sectorSize * sectorSize
-        bytes.removeLast(max(blockEnd - sectorEnd, 0))
+        bytes.truncate(to: sectorEnd - offset)
         return stride(from: sectorSize - offset % sectorSize, through: bytes.count, by: sectorSize).contains {
-            bytes[max($0 - sectorSize, 0)..<$0].allSatisfy { $0 == 0 }
+            bytes.span.extracting(max($0 - sectorSize, 0)..<$0).isAllZeros
         }
     }
 }

@@ -17,8 +17,10 @@ struct LogPiece {
     let type: UInt8
     /// The kind of record; nil for an unknown type.
     let kind: Kind?
-    private let start: UnsafePointer<UInt8>
-    private let length: Int
+    /// The bytes from the header on. They may end before the payload does, or after it.
+    private let start: ByteBuffer
+    /// The size of the payload according to the header.
+    let length: Int
     /// Whether the header includes the log's number.
     let isNumbered: Bool
 
@@ -27,7 +29,7 @@ struct LogPiece {
     /// - Parameters:
     ///   - type: a type to use instead of the stored one, which may be corrupt.
     ///   - length: a length to use instead of the stored one.
-    init(_ start: UnsafePointer<UInt8>, isOfLog: Bool, type: UInt8? = nil, length: Int? = nil) {
+    init(_ start: ByteBuffer, isOfLog: Bool, type: UInt8? = nil, length: Int? = nil) {
         self.start = start
         self.length = length ?? Int(start[4]) | Int(start[5]) << 8
         let type = type ?? start[6]
@@ -65,12 +67,11 @@ struct LogPiece {
     /// Whether the header carries the number of `log`. Only `available` bytes of the record may be read.
     func isOf(_ log: UInt64?, available: Int) -> Bool {
         guard let log, isNumbered, available >= Self.numberedHeaderSize else { return false }
-        return loadFixed32(start + Self.headerSize) == UInt32(truncatingIfNeeded: log)
+        return start.span.fixed32(at: Self.headerSize) == UInt32(truncatingIfNeeded: log)
     }
 
-    var payload: UnsafeBufferPointer<UInt8> {
-        UnsafeBufferPointer(start: start + payloadStart, count: length)
-    }
+    /// The payload of a piece that is complete.
+    var payload: ByteBuffer { start[payloadStart..<size] }
 
     /// Whether the piece is complete and its checksum matches.
     func isIntact(available: Int) -> Bool {
@@ -78,8 +79,8 @@ struct LogPiece {
     }
 
     /// All available bytes after the header, regardless of the stored length.
-    func rest(available: Int) -> UnsafeBufferPointer<UInt8> {
-        UnsafeBufferPointer(start: start + payloadStart, count: max(0, available - payloadStart))
+    func rest(available: Int) -> ByteBuffer {
+        start[min(payloadStart, available)..<available]
     }
 
     /// Explains why the piece is invalid; nil if it is valid, or merely truncated after `available` bytes.
@@ -87,8 +88,8 @@ struct LogPiece {
     func problem(space: Int, available: Int) -> String? {
         guard size <= space else { return "record of \(length) bytes extends past the end of its block" }
         guard size <= available else { return nil }
-        let stored = Checksum.unmask(loadFixed32(start))
-        let computed = Checksum.crc32c(type, start + 7, size - 7)
+        let stored = Checksum.unmask(start.span.fixed32(at: 0))
+        let computed = Checksum.crc32c(type, start.span.extracting(Self.headerSize..<size))
         guard stored != computed else { return nil }
         return "record checksum mismatch (stored \(hexadecimal(stored)), computed \(hexadecimal(computed)))"
     }

@@ -49,7 +49,7 @@ final class ManifestReader {
         let log = LogFile(file, from: consumed, limit: size)
         try log.forEachRecord { record, offset in
             do {
-                try take(VersionEdit(decoding: record))
+                try take(VersionEdit(decoding: record.span))
             } catch let malformed as VersionEdit.Malformed {
                 throw failure(malformed.kind, malformed.reason, at: offset)
             }

@@ -9,10 +9,17 @@ final class MemTable: @unchecked Sendable {
         let valueCount: UInt32
         /// Sequence and kind, as in `InternalKeyView`.
         let trailer: UInt64
+
+        var keyRange: Range<Int> { offset..<offset &+ Int(keyCount) }
+        var valueRange: Range<Int> { keyRange.upperBound..<keyRange.upperBound + Int(valueCount) }
+
+        @inline(__always) @_lifetime(copy arena)
+        func key(in arena: Span<UInt8>) -> InternalKeyView {
+            InternalKeyView(userKey: arena.extracting(keyRange), trailer: trailer)
+        }
     }
 
-    private let arena = ByteBuffer()
-    private var used = 0
+    private(set) var arena = ByteBuffer()
     private(set) var entries: [Entry] = []
     private(set) var deletedRanges: [DeletedRange] = []
     /// The newest sequence number of any batch, 0 if there is none.
@@ -20,7 +27,7 @@ final class MemTable: @unchecked Sendable {
 
     /// Reserves capacity for `count` more bytes of keys and values.
     func reserve(_ count: Int, for file: String) throws {
-        try arena.reserve(used + count, keeping: used, for: file)
+        try arena.reserve(count, for: file)
     }
 
     func noteSequence(_ sequence: UInt64) {
@@ -30,13 +37,10 @@ final class MemTable: @unchecked Sendable {
     func add(_ range: DeletedRange) { deletedRanges.append(range) }
 
     func add(
-        key: UnsafeBufferPointer<UInt8>, value: UnsafeBufferPointer<UInt8>, trailer: UInt64,
+        key: Span<UInt8>, value: Span<UInt8>, trailer: UInt64,
         for file: String
     ) throws {
-        let offset = used
-        try arena.reserve(used + key.count + value.count, keeping: used, for: file)
-        append(key)
-        append(value)
+        let offset = try Self.append(key, value, to: &arena, for: file)
         // Both lengths were 32-bit varints.
         entries.append(
             Entry(
@@ -44,77 +48,70 @@ final class MemTable: @unchecked Sendable {
                 valueCount: UInt32(truncatingIfNeeded: value.count), trailer: trailer))
     }
 
-    private func append(_ bytes: UnsafeBufferPointer<UInt8>) {
-        guard let start = bytes.baseAddress, bytes.count > 0 else { return }
-        (arena.base + used).update(from: start, count: bytes.count)
-        used += bytes.count
+    /// Returns the offset of the key. One access to the arena needs only one exclusivity check.
+    private static func append(
+        _ key: Span<UInt8>, _ value: Span<UInt8>, to arena: inout ByteBuffer, for file: String
+    ) throws -> Int {
+        let offset = arena.count
+        try arena.append(key, for: file)
+        try arena.append(value, for: file)
+        return offset
     }
 
     /// Sorts the entries. Call this once, after all entries are added.
     func sort() {
-        let start = UnsafePointer(arena.base)
-        entries.sort { Self.key($0, start).compare(Self.key($1, start)) < 0 }
-    }
-
-    func key(at index: Int) -> InternalKeyView {
-        Self.key(entries[index], UnsafePointer(arena.base))
-    }
-
-    func value(at index: Int) -> UnsafeBufferPointer<UInt8> {
-        let entry = entries[index]
-        return UnsafeBufferPointer(
-            start: arena.base + entry.offset + Int(entry.keyCount), count: Int(entry.valueCount))
-    }
-
-    @inline(__always)
-    private static func key(_ entry: Entry, _ start: UnsafePointer<UInt8>) -> InternalKeyView {
-        InternalKeyView(
-            userKey: start + entry.offset, userCount: Int(entry.keyCount), trailer: entry.trailer)
+        let arena = arena
+        entries.sort(in: arena.span)
     }
 
     /// The index of the first entry at or after `target`; `entries.count` if there is none.
-    func lowerBound(_ target: InternalKeyView) -> Int {
+    func lowerBound(_ target: InternalKey) -> Int {
+        let arena = arena
+        let entries = entries
         var low = 0
         var high = entries.count
         while low < high {
             let middle = low + (high - low) / 2
-            if key(at: middle).compare(target) < 0 { low = middle + 1 } else { high = middle }
+            if target.compare(entries[middle].key(in: arena.span)) > 0 {
+                low = middle + 1
+            } else {
+                high = middle
+            }
         }
         return low
     }
 }
 
 /// Walks a `MemTable`.
-final class MemTableCursor: InternalCursor {
+final class MemTableCursor: EntrySource {
+    private let arena: ByteBuffer
+    private let entries: [MemTable.Entry]
     private let table: MemTable
     private var index = 0
 
     init(_ table: MemTable) {
         self.table = table
-        super.init(storage: CurrentEntry.makeStorage())
+        arena = table.arena
+        entries = table.entries
     }
 
-    override var location: (file: String, offset: Int?) { ("logs", nil) }
+    override func location(of entry: BlockCursor) -> (file: String, offset: Int?) { ("logs", nil) }
 
-    override func seekToFirst() {
-        index = 0
-        publish()
+    override func seekToFirst(_ entry: inout BlockCursor) throws {
+        entry.attach(arena: arena)
+        try move(&entry, to: 0)
     }
 
-    override func seek(_ target: InternalKeyView) {
-        index = table.lowerBound(target)
-        publish()
+    override func seek(_ target: InternalKey, _ entry: inout BlockCursor) throws {
+        entry.attach(arena: arena)
+        try move(&entry, to: table.lowerBound(target))
     }
 
-    override func next() {
-        index += 1
-        publish()
-    }
+    override func next(_ entry: inout BlockCursor) throws { try move(&entry, to: index + 1) }
 
-    private func publish() {
-        isValid = index < table.entries.count
-        guard isValid else { return }
-        key = table.key(at: index)
-        value = table.value(at: index)
+    private func move(_ entry: inout BlockCursor, to index: Int) throws {
+        self.index = index
+        guard index < entries.count else { return entry.detach() }
+        try entry.move(to: entries[index])
     }
 }

@@ -1,83 +1,89 @@
 /// Merges cursors into one order of internal keys. The children that have an entry are kept
 /// sorted: in a run of entries from one child each step costs a single comparison.
-final class MergingCursor {
-    /// An unretained child cursor; `all` keeps it alive.
-    private struct Child {
-        let cursor: Unmanaged<InternalCursor>
-        let entry: UnsafeMutablePointer<CurrentEntry>
+struct MergingCursor {
+    /// The child with the first entry; invalid after the last entry. It is kept outside of `children`, so that most steps do
+    /// not modify an array. At first it is an empty child, which ranks last.
+    private(set) var top: InternalCursor
+    /// The other children. A child that becomes the top one changes places with its predecessor.
+    private var children: [InternalCursor]
+    /// The indices of the valid `children`, in key order.
+    private var waiting: [Int] = []
 
-        init(_ cursor: InternalCursor) {
-            self.cursor = Unmanaged.passUnretained(cursor)
-            entry = cursor.entry
-        }
+    init(_ sources: [EntrySource]) {
+        children = sources.enumerated().map { InternalCursor($1, rank: $0) }
+        top = InternalCursor(EntrySource(), rank: sources.count)
     }
 
-    private let all: [InternalCursor]
-    /// One slot per child. The first `count` slots hold the valid children, in key order.
-    private let sorted: UnsafeMutablePointer<Child>
-    private var count = 0
-
-    init(_ children: [InternalCursor]) {
-        all = children
-        sorted = .allocate(capacity: children.count)
-    }
-
-    deinit { sorted.deallocate() }
-
-    /// The first of all children's entries; nil after the last one.
-    var top: UnsafeMutablePointer<CurrentEntry>? {
-        @inline(__always) get { count > 0 ? sorted[0].entry : nil }
-    }
-
-    /// Where the first entry comes from, for messages.
-    var location: (file: String, offset: Int?) {
-        count > 0 ? sorted[0].cursor.takeUnretainedValue().location : ("", nil)
-    }
-
-    func seekToFirst() throws {
+    mutating func seekToFirst() throws {
         try restart { try $0.seekToFirst() }
     }
 
-    func seek(_ target: InternalKeyView) throws {
+    mutating func seek(_ target: InternalKey) throws {
         try restart { try $0.seek(target) }
     }
 
     /// Moves to the next entry. Does nothing after the last one.
-    func next() throws {
-        guard count > 0 else { return }
-        let first = sorted[0]
-        try first.cursor._withUnsafeGuaranteedRef { try $0.next() }
-        if !first.entry.pointee.isValid {
-            count -= 1
-            for index in 0..<count { sorted[index] = sorted[index + 1] }
-        } else if count > 1, first.entry.pointee.key.compare(sorted[1].entry.pointee.key) > 0 {
-            resettleFirst(first)
+    @inline(__always)
+    mutating func next() throws {
+        try top.next()
+        if !top.entry.isValid {
+            promoteFirstWaiting()
+        } else if !waiting.isEmpty, compareTop(with: waiting[0]) > 0 {
+            resettleTop()
         }
     }
 
     /// Invalidates the cursor, for use after an error.
-    func invalidate() {
-        count = 0
+    mutating func invalidate() {
+        top.invalidate()
+        waiting.removeAll(keepingCapacity: true)
     }
 
-    private func restart(_ move: (InternalCursor) throws -> Void) throws {
+    private mutating func restart(_ move: (inout InternalCursor) throws -> Void) throws {
         invalidate()
-        for child in all { try move(child) }
-        let ordered = all.filter(\.isValid).sorted { $0.key.compare($1.key) < 0 }
-        for (index, child) in ordered.enumerated() { sorted[index] = Child(child) }
-        count = ordered.count
+        restoreOrder()
+        for index in children.indices { try move(&children[index]) }
+        let valid = children.indices.filter { children[$0].entry.isValid }
+        waiting = valid.sorted { children[$0].entry.compare(children[$1].entry) < 0 }
+        promoteFirstWaiting()
     }
 
-    /// Moves the first child, which now sorts after the second, to its sorted position.
-    private func resettleFirst(_ first: Child) {
-        let key = first.entry.pointee.key
-        var low = 2
-        var high = count
+    @inline(__always)
+    private func compareTop(with index: Int) -> Int {
+        let children = children.span
+        return top.entry.compare(children[index].entry)
+    }
+
+    /// Returns each child to its first place, so that errors and ties do not depend on earlier moves.
+    private mutating func restoreOrder() {
+        for index in children.indices {
+            while children[index].rank != index {
+                let rank = children[index].rank
+                if rank == children.count {
+                    swap(&top, &children[index])
+                } else {
+                    children.swapAt(index, rank)
+                }
+            }
+        }
+    }
+
+    private mutating func promoteFirstWaiting() {
+        guard !waiting.isEmpty else { return }
+        swap(&top, &children[waiting.removeFirst()])
+    }
+
+    /// Moves the top child, which now sorts after the first waiting one, to its sorted position.
+    private mutating func resettleTop() {
+        var low = 1
+        var high = waiting.count
         while low < high {
             let middle = low + (high - low) / 2
-            if sorted[middle].entry.pointee.key.compare(key) < 0 { low = middle + 1 } else { high = middle }
+            if compareTop(with: waiting[middle]) > 0 { low = middle + 1 } else { high = middle }
         }
-        for index in 1..<low { sorted[index - 1] = sorted[index] }
-        sorted[low - 1] = first
+        let first = waiting[0]
+        for index in 1..<low { waiting[index - 1] = waiting[index] }
+        waiting[low - 1] = first
+        swap(&top, &children[first])
     }
 }

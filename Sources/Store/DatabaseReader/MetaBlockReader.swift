@@ -5,82 +5,57 @@ struct MetaBlockReader {
     let file: ReadOnlyFile
     let decoder: BlockDecoder
 
-    /// Calls `body` with the decoded contents of a block, which are valid only during the call.
-    func withContents<R>(of block: BlockHandle, _ body: (UnsafeBufferPointer<UInt8>) throws -> R) throws -> R
-    {
-        let (stored, scratch) = (ByteBuffer(), BlockScratch())
-        try read(block, into: stored)
-        let contents = try decoder.decode(UnsafePointer(stored.base), block, scratch: scratch)
-        return try withExtendedLifetime((stored, scratch)) { try body(contents) }
-    }
-
-    func forEachEntry(
-        in block: BlockHandle, _ body: (String, UnsafeBufferPointer<UInt8>) throws -> Void
-    ) throws {
-        try withContents(of: block) { try forEachEntry(in: $0, at: block.offset, body) }
+    func forEachEntry(in block: BlockHandle, _ body: (String, Span<UInt8>) throws -> Void) throws {
+        let contents = try decoder.read(block, from: file)
+        try forEachEntry(in: contents, at: block.offset) { try body($0, contents.span.extracting($1)) }
     }
 
     /// Calls `body` for each entry of a properties block. RocksDB may overwrite the property `changed` after
     /// writing the block; the checksum then matches the block with 0 in that property.
     func forEachProperty(
         in block: BlockHandle, changing changed: String,
-        _ body: (String, UnsafeBufferPointer<UInt8>) throws -> Void
+        _ body: (String, Span<UInt8>) throws -> Void
     ) throws {
-        let stored = ByteBuffer()
-        try read(block, into: stored)
-        let contents = UnsafeBufferPointer(start: UnsafePointer(stored.base), count: block.size)
-        var valueOffset: Int?
+        let stored = try file.read(count: block.storedSize, at: block.offset)
+        let contents = stored[0..<block.size]
+        var changedRange: Range<Int>?
         try? forEachEntry(in: contents, at: block.offset) { name, value in
-            if name == changed, value.count == 8, let start = value.baseAddress {
-                valueOffset = start - UnsafePointer(stored.base)
-            }
+            if name == changed, value.count == 8 { changedRange = value }
         }
-        guard let valueOffset else { return try forEachEntry(in: block, body) }
-        let value = loadFixed64(UnsafePointer(stored.base + valueOffset))
+        guard let changedRange else { return try forEachEntry(in: block, body) }
         do {
-            _ = try decoder.decode(UnsafePointer(stored.base), block, scratch: BlockScratch())
+            _ = try decoder.decode(stored, block, scratch: BlockScratch())
         } catch {
-            (stored.base + valueOffset).update(repeating: 0, count: 8)
-            _ = try decoder.decode(UnsafePointer(stored.base), block, scratch: BlockScratch())
-            UnsafeMutableRawPointer(stored.base + valueOffset).storeBytes(
-                of: value.littleEndian, as: UInt64.self)
+            let original = try stored.zeroing(changedRange, for: file.displayName)
+            _ = try decoder.decode(original, block, scratch: BlockScratch())
         }
-        try forEachEntry(in: contents, at: block.offset, body)
+        try forEachEntry(in: contents, at: block.offset) { try body($0, contents.span.extracting($1)) }
     }
 
-    private func read(_ block: BlockHandle, into buffer: ByteBuffer) throws {
-        let count = block.size + BlockHandle.trailerSize
-        try buffer.reserve(count, keeping: 0, for: file.displayName)
-        try file.read(into: buffer.base, count: count, at: block.offset)
-    }
-
+    /// Calls `body` with each entry's name and the range of its value.
     private func forEachEntry(
-        in contents: UnsafeBufferPointer<UInt8>, at offset: Int,
-        _ body: (String, UnsafeBufferPointer<UInt8>) throws -> Void
+        in contents: ByteBuffer, at offset: Int, _ body: (String, Range<Int>) throws -> Void
     ) throws {
         func corruption(_ reason: String) -> DatabaseReaderError {
             DatabaseReaderError(.corruption, file: file.displayName, offset: offset, reason: reason)
         }
         let form: BlockLayout
-        do { form = try BlockLayout(contents) } catch let error as BlockLayout.Malformed {
+        do { form = try BlockLayout(contents.span) } catch let error as BlockLayout.Malformed {
             throw corruption(error.reason)
         }
-        guard var entry = contents.baseAddress else { return }
-        let end = entry + form.entriesEnd
+        let entries = contents.span.extracting(first: form.entriesEnd)
+        var position = 0
         var name: [UInt8] = []
-        while entry < end {
-            guard let header = EntryHeader(entry, end: end), header.shared <= name.count,
+        while position < entries.count {
+            guard let header = EntryHeader(entries, at: position), header.shared <= name.count,
                 header.shared + header.unshared <= Self.longestName
             else {
                 throw corruption("malformed entry in a meta block")
             }
             name.removeSubrange(header.shared...)
-            name += UnsafeBufferPointer(start: header.rest, count: header.unshared)
-            let value = header.rest + header.unshared
-            try body(
-                String(decoding: name, as: UTF8.self),
-                UnsafeBufferPointer(start: value, count: header.valueCount))
-            entry = value + header.valueCount
+            for index in header.keyRange { name.append(entries[index]) }
+            try body(String(decoding: name, as: UTF8.self), header.valueRange)
+            position = header.valueRange.upperBound
         }
     }
 }

@@ -11,10 +11,8 @@ struct TableMeta: Sendable {
 
 extension TableMeta {
     /// Whether a user key lies within the table's bounds.
-    func covers(_ key: InternalKeyView) -> Bool {
-        let newest = InternalKeyView(userKey: key.userKey, userCount: key.userCount, trailer: .max)
-        let oldest = InternalKeyView(userKey: key.userKey, userCount: key.userCount, trailer: 0)
-        return smallest.compare(oldest) <= 0 && largest.compare(newest) >= 0
+    func covers(_ userKey: Span<UInt8>) -> Bool {
+        smallest.userKey.span.compare(userKey) <= 0 && largest.userKey.span.compare(userKey) >= 0
     }
 
     /// Describes a table that no MANIFEST lists, with bounds that allow any key.
@@ -76,20 +74,21 @@ extension VersionEdit {
         while true {
             let tag = try Self.require(reader.varint32(), "field of a new file")
             if tag == Field.end { return }
-            let bytes = try Self.require(reader.lengthPrefixed(), "field of a new file")
+            let range = try Self.require(reader.lengthPrefixed(), "field of a new file")
+            let bytes = reader.bytes(in: range)
             switch tag {
             case Field.oldestLogNumber:
-                guard bytes.count == 8, let start = bytes.baseAddress else {
+                guard bytes.count == 8 else {
                     throw Malformed(
                         kind: .corruption, reason: "version edit with a malformed oldest log number")
                 }
-                oldestLogNumber = loadFixed64(start)
+                oldestLogNumber = bytes.fixed64(at: 0)
             case Field.oldestBlobFile:
                 throw Malformed(
                     kind: .unsupported,
                     reason: "table \(number) with values in blob files, which are not supported")
             case Field.path:
-                try Self.requireFirstPath(UInt32(bytes.first ?? 0), number)
+                try Self.requireFirstPath(bytes.isEmpty ? 0 : UInt32(bytes[0]), number)
             case _ where tag & Field.essential != 0:
                 throw Malformed(
                     kind: .unsupported,

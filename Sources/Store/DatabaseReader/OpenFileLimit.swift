@@ -10,9 +10,10 @@ package enum OpenFileLimit {
     package static func raise(to wanted: Int) -> Int? {
         let resource = __rlimit_resource_t(RLIMIT_NOFILE.rawValue)
         var limit = rlimit()
-        guard getrlimit(resource, &limit) == 0 else { return nil }
+        // Both calls are sound because they use only the structure that they are given, during the call.
+        guard unsafe getrlimit(resource, &limit) == 0 else { return nil }
         var raised = rlimit(rlim_cur: min(rlim_t(clamping: wanted), limit.rlim_max), rlim_max: limit.rlim_max)
-        if raised.rlim_cur > limit.rlim_cur, setrlimit(resource, &raised) == 0 { limit = raised }
+        if raised.rlim_cur > limit.rlim_cur, unsafe setrlimit(resource, &raised) == 0 { limit = raised }
         return Int(clamping: limit.rlim_cur)
     }
 

@@ -10,11 +10,8 @@ enum OptionsFile {
         guard let name = names.filter({ $0.hasPrefix(prefix) }).max(),
             let file = try directory.openIfPresent(name)
         else { return }
-        let buffer = ByteBuffer()
-        let count = min(file.status.size, largest)
-        try buffer.reserve(count, keeping: 0, for: file.displayName)
-        try file.read(into: buffer.base, count: count, at: 0)
-        let text = String(decoding: UnsafeBufferPointer(start: buffer.base, count: count), as: UTF8.self)
+        let buffer = try file.read(count: min(file.status.size, largest), at: 0)
+        let text = buffer.span.text
         let logs = text.split(separator: "\n").lazy.map { $0.drop { $0 == " " } }.first {
             $0.hasPrefix("wal_dir=")
         }

@@ -1,14 +1,14 @@
 /// Finds the newest visible entry of one key.
 struct PointLookup {
     /// The key, with a trailer that sorts before all entries that are visible.
-    let target: InternalKeyView
+    let target: InternalKey
     let cache: TableCache
     let deletedRanges: DeletedRanges?
 
     /// Returns a cursor at the key's value; nil if the key has none.
     func find(memTable: MemTable, tables: [[TableFile]]) throws -> InternalCursor? {
-        let cursor = MemTableCursor(memTable)
-        cursor.seek(target)
+        var cursor = InternalCursor(MemTableCursor(memTable))
+        try cursor.seek(target)
         if isHit(cursor) { return try unlessDeleted(cursor) }
         if let hit = try newestInLevel0(tables[0]) { return try unlessDeleted(hit) }
         for level in tables.dropFirst() {
@@ -28,7 +28,7 @@ struct PointLookup {
         var newest: InternalCursor?
         for table in tables.reversed() {
             guard let hit = try search(table) else { continue }
-            if let known = newest, known.key.trailer >= hit.key.trailer { continue }
+            if let known = newest, known.entry.trailer >= hit.entry.trailer { continue }
             newest = hit
         }
         return newest
@@ -37,26 +37,22 @@ struct PointLookup {
     /// A cursor at the newest visible entry of the key in `table`; nil if it has none.
     private func search(_ table: TableFile) throws -> InternalCursor? {
         guard mayHold(table) else { return nil }
-        let cursor = TableRunCursor([table], cache: cache)
+        var cursor = InternalCursor(TableRunCursor([table], cache: cache))
         try cursor.seek(target)
         return isHit(cursor) ? cursor : nil
     }
 
     private func mayHold(_ table: TableFile) -> Bool {
-        // Only the user key decides at the lower end: its newest entry may not be visible.
-        let lowest = InternalKeyView(
-            userKey: target.userKey, userCount: target.userCount, trailer: 0)
-        return table.meta.smallest.compare(lowest) <= 0 && table.meta.largest.compare(target) >= 0
+        // A table that ends with entries of the key that are too new has no visible one.
+        table.meta.covers(target.userKey.span) && table.meta.largest.compare(target) >= 0
     }
 
     private func isHit(_ cursor: InternalCursor) -> Bool {
-        cursor.isValid
-            && compareBytes(
-                cursor.key.userKey, cursor.key.userCount, target.userKey, target.userCount) == 0
+        guard cursor.entry.isValid else { return false }
+        return cursor.entry.userKey.compare(target.userKey.span) == 0
     }
 
     private func unlessDeleted(_ hit: InternalCursor) throws -> InternalCursor? {
-        if let deletedRanges, deletedRanges.hide(hit.key) { return nil }
-        return try InternalCursor.isValue(hit.key, at: hit.location) ? hit : nil
+        try hit.isValue(despite: deletedRanges) ? hit : nil
     }
 }

@@ -5,12 +5,11 @@ final class ReadWindow {
     static let usualReadahead = 256 << 10
 
     private let maximumReadahead: Int
-    private let buffer = ByteBuffer()
+    private var buffer = ByteBuffer()
     private var file: ReadOnlyFile?
     /// No byte at or after this offset is read.
     private var limit = 0
     private var start = 0
-    private var count = 0
     private var expected = 0
     private var readahead = 0
 
@@ -24,28 +23,26 @@ final class ReadWindow {
         self.file = file
         self.limit = limit
         start = 0
-        count = 0
+        buffer.truncate(to: 0)
         expected = 0
     }
 
-    /// `length` bytes at `offset`, valid until the next call. The caller has checked that they
-    /// lie before the limit.
-    func bytes(at offset: Int, count length: Int) throws -> UnsafePointer<UInt8> {
+    /// Returns `length` bytes at `offset`. The caller has checked that they lie before the limit. The memory is reused
+    /// if the previous result has been released.
+    func bytes(at offset: Int, count length: Int) throws -> ByteBuffer {
         let isContinuation = offset == expected
         expected = offset + length
-        if offset < start || offset + length > start + count {
+        if offset < start || offset + length > start + buffer.count {
             readahead = isContinuation ? min(max(readahead * 4, 16 << 10), maximumReadahead) : 0
             try fill(from: offset, count: min(max(length, readahead), limit - offset))
         }
-        return UnsafePointer(buffer.base + (offset - start))
+        return buffer[offset - start..<offset - start + length]
     }
 
     private func fill(from offset: Int, count wanted: Int) throws {
         guard let file else { return }
-        count = 0
-        try buffer.reserve(wanted, keeping: 0, for: file.displayName)
-        try file.read(into: buffer.base, count: wanted, at: offset)
+        buffer.truncate(to: 0)
+        try file.read(count: wanted, at: offset, appendingTo: &buffer)
         start = offset
-        count = wanted
     }
 }

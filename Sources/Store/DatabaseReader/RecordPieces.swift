@@ -1,41 +1,34 @@
 /// Reassembles the pieces of a long record.
 struct RecordPieces {
-    private let buffer = ByteBuffer()
-    private(set) var count = 0
+    /// The bytes collected so far.
+    private(set) var bytes = ByteBuffer()
     /// The file name for error messages.
     let file: String
 
     init(file: String) { self.file = file }
 
-    /// The bytes collected so far. The view is valid until the next change.
-    var bytes: UnsafeBufferPointer<UInt8> { UnsafeBufferPointer(start: buffer.base, count: count) }
+    var count: Int { bytes.count }
 
-    mutating func clear() { count = 0 }
+    mutating func clear() { bytes.truncate(to: 0) }
 
-    mutating func append(_ payload: UnsafeBufferPointer<UInt8>) throws {
-        guard let start = payload.baseAddress, payload.count > 0 else { return }
-        try buffer.reserve(count + payload.count, keeping: count, for: file)
-        (buffer.base + count).update(from: start, count: payload.count)
-        count += payload.count
-    }
+    mutating func append(_ payload: ByteBuffer) throws { try bytes.append(payload.span, for: file) }
 
     /// Finds the extent of the write batch that a corrupt or truncated piece belongs to, measured from the
     /// piece's payload.
     /// - Parameter available: bytes from the piece's beginning to the end of its block, or of the file.
     mutating func extent(of piece: LogPiece, available: Int) throws -> BatchExtent {
-        guard piece.kind == .middle || piece.kind == .last else {
-            return BatchExtent(piece.rest(available: available))
-        }
+        let rest = piece.rest(available: available)
+        guard piece.kind == .middle || piece.kind == .last else { return BatchExtent(rest.span) }
         let before = count
-        defer { count = before }
-        try append(piece.rest(available: available))
-        return BatchExtent(bytes).dropping(before)
+        defer { bytes.truncate(to: before) }
+        try append(rest)
+        return BatchExtent(bytes.span).dropping(before)
     }
 
     /// Recovers the piece at `start` if its checksum proves that only its length or only its type is corrupt.
     /// - Parameter available: bytes from the piece's beginning to the end of its block, or of the file.
     mutating func repaired(
-        at start: UnsafePointer<UInt8>, available: Int, isOfLog: Bool
+        at start: ByteBuffer, available: Int, isOfLog: Bool
     ) throws -> LogPiece? {
         for type in 1...(isOfLog ? 8 : 4) as ClosedRange<UInt8> where type != start[6] {
             let piece = LogPiece(start, isOfLog: isOfLog, type: type)
@@ -68,7 +61,7 @@ struct RecordPieces {
     /// Classifies a piece that runs past the end of the file.
     /// - Parameter space: bytes from the piece's beginning to the end of a full block.
     mutating func overrun(of piece: LogPiece, available: Int, space: Int) throws -> Overrun {
-        let length = piece.payload.count
+        let length = piece.length
         switch (try extent(of: piece, available: available).end, piece.kind) {
         case (.complete, _): return .isFalse
         case (.cutOff(let needs, let isLast), .full), (.cutOff(let needs, let isLast), .last):

@@ -1,4 +1,3 @@
-import CCRC32C
 import SystemSupport
 
 /// One backup in a directory of RocksDB's backup engine, such as the `mon_backup_path` of Ceph 21.
@@ -76,8 +75,8 @@ package struct RocksDBBackup: Sendable {
     /// other sign of that.
     package func verify() throws {
         let opened = try OpenDirectory(path: directory)
-        let buffer = ByteBuffer()
-        try buffer.reserve(Self.chunkSize, keeping: 0, for: path)
+        var buffer = ByteBuffer()
+        try buffer.reserve(Self.chunkSize, for: path)
         for listed in files.values.sorted(by: { $0.path < $1.path }) {
             guard let file = try opened.openIfPresent(listed.path) else {
                 throw DatabaseReaderError(
@@ -86,8 +85,9 @@ package struct RocksDBBackup: Sendable {
             var state = UInt32.max
             for offset in stride(from: 0, to: file.status.size, by: Self.chunkSize) {
                 let count = min(Self.chunkSize, file.status.size - offset)
-                try file.read(into: buffer.base, count: count, at: offset)
-                state = crc32c_extend(state, buffer.base, count)
+                buffer.truncate(to: 0)
+                try file.read(count: count, at: offset, appendingTo: &buffer)
+                state = Checksum.extend(state, with: buffer.span)
             }
             guard ~state == listed.checksum else {
                 throw DatabaseReaderError(.corruption, file: file.displayName, reason: "checksum mismatch")

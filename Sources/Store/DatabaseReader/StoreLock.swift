@@ -34,7 +34,8 @@ package enum StoreLock {
         var lock = flock()
         lock.l_type = Int16(F_WRLCK)
         lock.l_whence = Int16(SEEK_SET)
-        guard fcntl(file.descriptor, getLock, &lock) == 0 else {
+        // Sound because this command takes one `flock`, and uses it only during the call.
+        guard unsafe fcntl(file.descriptor, getLock, &lock) == 0 else {
             let code = Errno.last
             throw DatabaseReaderError(
                 .unreadable, file: file.displayName, reason: "cannot query the lock: \(code)",

@@ -28,10 +28,8 @@ struct StoreState: Equatable {
                 reason: "\(size) bytes long, as in a store that RocksDB encrypts, which is not supported")
         }
         guard size > 0, size <= longestCurrent else { throw corruption(file, "\(size) bytes long") }
-        let buffer = ByteBuffer()
-        try buffer.reserve(size, keeping: 0, for: file.displayName)
-        try file.read(into: buffer.base, count: size, at: 0)
-        let bytes = UnsafeBufferPointer(start: buffer.base, count: size)
+        let buffer = try file.read(count: size, at: 0)
+        let bytes = Array(copying: buffer.span)
         guard bytes.last == UInt8(ascii: "\n") else { throw corruption(file, "does not end with a newline") }
         let name = String(decoding: bytes.dropLast(), as: UTF8.self)
         guard FileNames.isManifest(name) else { throw corruption(file, "does not name a MANIFEST") }

@@ -10,7 +10,7 @@ final class TableCache: Sendable {
     private let verifyChecksums: Bool
     private let readers = Mutex(RecentlyUsed<ObjectIdentifier, TableReader>(mostEntries: 64))
     /// A lookup reads one block of each table in level 0, and a block with a full osdmap has hundreds of KiB.
-    private let blocks = Mutex(RecentlyUsed<BlockName, LoadedBlock>(mostEntries: 64, mostBytes: 8 << 20))
+    private let blocks = Mutex(RecentlyUsed<BlockName, ByteBuffer>(mostEntries: 64, mostBytes: 8 << 20))
 
     init(verifyChecksums: Bool) {
         self.verifyChecksums = verifyChecksums
@@ -24,10 +24,10 @@ final class TableCache: Sendable {
         return reader
     }
 
-    func dataBlock(_ handle: BlockHandle, of table: TableFile, _ reader: TableReader) throws -> LoadedBlock {
+    func dataBlock(_ handle: BlockHandle, of table: TableFile, _ reader: TableReader) throws -> ByteBuffer {
         let key = BlockName(table: ObjectIdentifier(table), offset: handle.offset)
         if let known = blocks.withLock({ $0.value(for: key) }) { return known }
-        let block = try LoadedBlock(handle, of: reader.file, reader.decoder, isData: true)
+        let block = try reader.decoder.read(handle, from: reader.file, isData: true)
         blocks.withLock { $0.insert(block, for: key, bytes: block.footprint) }
         return block
     }

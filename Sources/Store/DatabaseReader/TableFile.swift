@@ -32,20 +32,19 @@ final class TableFile: Sendable {
 final class TableReader: @unchecked Sendable {
     let file: ReadOnlyFile
     let layout: TableLayout
-    private let indexBlock: LoadedBlock
+    let index: ByteBuffer
 
-    var index: UnsafeBufferPointer<UInt8> { indexBlock.contents }
     var decoder: BlockDecoder { layout.decoder }
 
     init(_ table: TableFile, verifyChecksums: Bool) throws {
         file = try table.open()
         layout = try TableLayout(table, file, verifyChecksums: verifyChecksums)
-        indexBlock = try LoadedBlock(layout.index, of: file, layout.decoder, isData: false)
+        index = try layout.decoder.read(layout.index, from: file)
     }
 
     /// Returns the offset of the block that would contain `target`.
-    func approximateOffset(of target: InternalKeyView) throws -> Int {
-        let cursor = TableIndexCursor()
+    func approximateOffset(of target: InternalKey) throws -> Int {
+        var cursor = TableIndexCursor()
         try cursor.attach(self)
         try cursor.seek(target)
         // After the data blocks comes the first block of another kind; in LevelDB's tables that is the metaindex.

@@ -24,24 +24,22 @@ struct TableFooter {
         guard size >= Self.sizeOfLevelDB else {
             throw failure(.corruption, nil, "table of \(size) bytes, shorter than a footer")
         }
-        let buffer = ByteBuffer()
         let count = min(size, Self.sizeOfRocksDB)
-        try buffer.reserve(count, keeping: 0, for: file.displayName)
-        try file.read(into: buffer.base, count: count, at: size - count)
-        let end = UnsafePointer(buffer.base) + count
-        let magic = loadFixed64(end - 8)
-        var fields: UnsafePointer<UInt8>
+        let buffer = try file.read(count: count, at: size - count)
+        let bytes = buffer.span
+        let magic = bytes.fixed64(at: count - 8)
+        let fields: Int
         if magic == Self.magicOfLevelDB {
             start = size - Self.sizeOfLevelDB
             format = 0
             checksum = .ofLevelDB
-            fields = end - Self.sizeOfLevelDB
+            fields = count - Self.sizeOfLevelDB
         } else if magic == Self.magicOfRocksDB, count == Self.sizeOfRocksDB {
             start = size - count
-            format = loadFixed32(end - 12)
-            fields = UnsafePointer(buffer.base) + 1
+            format = bytes.fixed32(at: count - 12)
+            fields = 1
             // Older footers have no checksum, so only this number tells a newer format from a flipped bit.
-            guard format < 6 || loadFixed32(fields) == Self.extendedMagic else {
+            guard format < 6 || bytes.fixed32(at: fields) == Self.extendedMagic else {
                 throw failure(
                     .corruption, start, "footer of format \(format) without its second magic number")
             }
@@ -50,24 +48,24 @@ struct TableFooter {
                     .unsupported, start,
                     "table of format \(format), but the newest supported format is \(Self.newestFormat)")
             }
-            guard let kind = BlockChecksum.Kind(rawValue: buffer.base[0]) else {
+            guard let kind = BlockChecksum.Kind(rawValue: bytes[0]) else {
                 throw failure(
                     format < 6 ? .corruption : .unsupported, start,
-                    "table with checksums of unknown kind \(buffer.base[0])")
+                    "table with checksums of unknown kind \(bytes[0])")
             }
             if format >= 6 {
-                checksum = BlockChecksum(kind: kind, context: loadFixed32(fields + 8))
-                let metaindexSize = Int(loadFixed32(fields + 12))
-                let stored = loadFixed32(fields + 4)
+                checksum = BlockChecksum(kind: kind, context: bytes.fixed32(at: fields + 8))
+                let metaindexSize = Int(bytes.fixed32(at: fields + 12))
+                let stored = bytes.fixed32(at: fields + 4)
                 // The checksum field counts as zeros when the footer's checksum is computed.
-                for index in 5..<9 { buffer.base[index] = 0 }
+                let covered = try buffer.zeroing(5..<9, for: file.displayName)
                 guard
-                    kind == .none || checksum.compute(UnsafePointer(buffer.base), count, at: start) == stored
+                    kind == .none || checksum.compute(covered.span, at: start) == stored
                 else {
                     throw failure(.corruption, start, "footer checksum mismatch")
                 }
                 // RocksDB reserves these bytes for features that a reader must understand.
-                guard loadFixed64(fields + 32) == 0 else {
+                guard bytes.fixed64(at: fields + 32) == 0 else {
                     throw failure(.unsupported, start, "table with a feature of a newer RocksDB")
                 }
                 guard
@@ -83,7 +81,7 @@ struct TableFooter {
         } else {
             throw failure(.corruption, size - Self.sizeOfLevelDB, "not a table: bad magic number")
         }
-        var reader = ByteReader(fields, count: 40)
+        var reader = ByteReader(bytes.extracting(fields..<fields + 40))
         guard let metaindex = BlockHandle(&reader, limit: start),
             let index = BlockHandle(&reader, limit: start)
         else { throw failure(.corruption, start, "footer with block handles outside of the table") }

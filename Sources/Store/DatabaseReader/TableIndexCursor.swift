@@ -1,9 +1,8 @@
 /// Walks the index of a table, whether it is a single block or partitioned.
-final class TableIndexCursor {
-    private let top = IndexBlockCursor()
+struct TableIndexCursor {
+    private var top = IndexBlockCursor()
     /// For a partitioned index, the partition that `top` points to.
-    private let part = IndexBlockCursor()
-    private let stored = ByteBuffer()
+    private var part = IndexBlockCursor()
     private let scratch = BlockScratch()
     private var reader: TableReader?
     private var isPartitioned = false
@@ -12,7 +11,7 @@ final class TableIndexCursor {
     var handle: BlockHandle? { isPartitioned ? part.handle : top.handle }
 
     /// Switches to another table and leaves the cursor invalid.
-    func attach(_ reader: TableReader) throws {
+    mutating func attach(_ reader: TableReader) throws {
         self.reader = reader
         let layout = reader.layout
         isPartitioned = layout.indexEncoding.isPartitioned
@@ -23,44 +22,41 @@ final class TableIndexCursor {
             limit: layout.limit)
     }
 
-    func seekToFirst() throws {
+    mutating func seekToFirst() throws {
         try top.seekToFirst()
         try loadPart { try $0.seekToFirst() }
         try skipEmptyParts()
     }
 
     /// Moves to the first data block that can hold `target`.
-    func seek(_ target: InternalKeyView) throws {
+    mutating func seek(_ target: InternalKey) throws {
         try top.seek(target)
         try loadPart { try $0.seek(target) }
         try skipEmptyParts()
     }
 
     /// Moves to the next data block. After the last block the cursor becomes invalid.
-    func next() throws {
+    mutating func next() throws {
         guard isPartitioned else { return try top.next() }
         try part.next()
         try skipEmptyParts()
     }
 
-    private func skipEmptyParts() throws {
+    private mutating func skipEmptyParts() throws {
         while isPartitioned, part.handle == nil, top.handle != nil {
             try top.next()
             try loadPart { try $0.seekToFirst() }
         }
     }
 
-    private func loadPart(then move: (IndexBlockCursor) throws -> Void) throws {
+    private mutating func loadPart(then move: (inout IndexBlockCursor) throws -> Void) throws {
         guard isPartitioned, let reader else { return }
         part.detach()
         guard let handle = top.handle else { return }
-        let count = handle.size + BlockHandle.trailerSize
-        try stored.reserve(count, keeping: 0, for: reader.file.displayName)
-        try reader.file.read(into: stored.base, count: count, at: handle.offset)
-        let block = try reader.decoder.decode(UnsafePointer(stored.base), handle, scratch: scratch)
+        let block = try reader.decoder.read(handle, from: reader.file, scratch: scratch)
         try part.attach(
             block, reader.layout.indexEncoding, file: reader.file.displayName, blockOffset: handle.offset,
             limit: reader.layout.limit)
-        try move(part)
+        try move(&part)
     }
 }

@@ -56,8 +56,7 @@ struct TableLayout {
         var markedBytes: UInt64?
         let parts = MetaBlockReader(file: file, decoder: decoder)
         try parts.forEachEntry(in: footer.metaindex) { name, value in
-            guard let start = value.baseAddress else { return }
-            var reader = ByteReader(start, count: value.count)
+            var reader = ByteReader(value)
             if name == CompactTable.mark {
                 markedBytes = reader.varint64()
             } else {
@@ -74,7 +73,8 @@ struct TableLayout {
         self.index = index
         deletedRanges = blocks[MetaBlock.deletedRanges]
         if let dictionary = blocks[MetaBlock.dictionary] {
-            decoder.dictionary = try parts.withContents(of: dictionary) { Array($0) }
+            let contents = try decoder.read(dictionary, from: file)
+            decoder.dictionary = Array(copying: contents.span)
         }
         self.decoder = decoder
         if let properties = blocks[MetaBlock.properties] ?? blocks[MetaBlock.oldProperties] {
@@ -92,12 +92,11 @@ struct TableLayout {
         var deletions: UInt64?
         var rawBytes: UInt64 = 0
         try parts.forEachProperty(in: block, changing: Property.foreignSequence) { name, value in
-            guard let start = value.baseAddress else { return }
-            var reader = ByteReader(start, count: value.count)
+            var reader = ByteReader(value)
             switch name {
-            case Property.compression: compression.name = String(decoding: value, as: UTF8.self)
+            case Property.compression: compression.name = value.text
             case Property.compressionOptions:
-                compression.read(options: String(decoding: value, as: UTF8.self))
+                compression.read(options: value.text)
             case Property.deletions: deletions = reader.varint64()
             case Property.keyBytes, Property.valueBytes: rawBytes &+= reader.varint64() ?? 0
             case Property.indexType: indexType = reader.fixed32() ?? 0

@@ -1,19 +1,15 @@
 /// Walks tables that follow one another without overlap, one at a time: all of a level but level
 /// 0, or a single table of level 0.
-final class TableRunCursor: InternalCursor {
+final class TableRunCursor: EntrySource {
     private let tables: [TableFile]
     private let cache: TableCache
     private let window: ReadWindow
     private let scratch = BlockScratch()
-    private let index = TableIndexCursor()
-    /// Shares this cursor's entry storage, so that no entry is copied between the two cursors.
-    private let data: BlockCursor
+    private var index = TableIndexCursor()
     /// No table that begins at this key or later is opened.
     private let limit: [UInt8]?
     private var position = 0
     private var reader: TableReader?
-    /// Owns the bytes of the current block, if a seek has taken it from the cache.
-    private var cachedBlock: LoadedBlock?
 
     init(
         _ tables: [TableFile], cache: TableCache, maximumReadahead: Int = ReadWindow.usualReadahead,
@@ -23,40 +19,33 @@ final class TableRunCursor: InternalCursor {
         self.cache = cache
         self.limit = limit
         window = ReadWindow(maximumReadahead: maximumReadahead)
-        let storage = CurrentEntry.makeStorage()
-        data = BlockCursor(storage: storage)
-        super.init(storage: storage)
     }
 
-    override var location: (file: String, offset: Int?) {
-        (reader?.file.displayName ?? "", data.blockOffset)
-    }
-
-    override func seekToFirst() throws {
-        isValid = false
+    override func seekToFirst(_ entry: inout BlockCursor) throws {
+        entry.detach()
         guard let reader = try attach(0) else { return }
         try index.seekToFirst()
-        try loadFromIndex(reader, isSeek: false) { try data.seekToFirst() }
-        try skipEmptyBlocks(isSeek: false)
+        try loadFromIndex(reader, &entry, isSeek: false) { try $0.seekToFirst() }
+        try skipEmptyBlocks(&entry, isSeek: false)
     }
 
-    override func seek(_ target: InternalKeyView) throws {
-        isValid = false
+    override func seek(_ target: InternalKey, _ entry: inout BlockCursor) throws {
+        entry.detach()
         guard let reader = try attach(tables.firstIndex(notBefore: target)) else { return }
         if tables[position].meta.smallest.compare(target) >= 0 {
             // A search would silently pass over a wrong file that has only lower keys.
             try index.seekToFirst()
-            try loadFromIndex(reader, isSeek: true) { try data.seekToFirst() }
+            try loadFromIndex(reader, &entry, isSeek: true) { try $0.seekToFirst() }
         } else {
             try index.seek(target)
-            try loadFromIndex(reader, isSeek: true) { try data.seek(target) }
+            try loadFromIndex(reader, &entry, isSeek: true) { try $0.seek(target) }
         }
-        try skipEmptyBlocks(isSeek: true)
+        try skipEmptyBlocks(&entry, isSeek: true)
     }
 
-    override func next() throws {
-        try data.next()
-        if !isValid { try skipEmptyBlocks(isSeek: false) }
+    override func next(_ entry: inout BlockCursor) throws {
+        try entry.next()
+        if !entry.isValid { try skipEmptyBlocks(&entry, isSeek: false) }
     }
 
     /// Opens the table at `position`; after the last one, returns nil and has no current table.
@@ -73,15 +62,20 @@ final class TableRunCursor: InternalCursor {
     }
 
     /// Reads the data block that the index cursor points to, if any.
-    private func loadFromIndex(_ reader: TableReader, isSeek: Bool, then move: () throws -> Void) throws {
+    private func loadFromIndex(
+        _ reader: TableReader, _ entry: inout BlockCursor, isSeek: Bool,
+        then move: (inout BlockCursor) throws -> Void
+    ) throws {
         guard let handle = index.handle else { return }
-        try data.attach(
+        // The previous block must be released before its memory can be reused.
+        entry.detach()
+        try entry.attach(
             contents(of: handle, reader, isSeek: isSeek), file: reader.file.displayName,
             blockOffset: handle.offset, commonSequence: reader.layout.commonSequence)
-        try move()
+        try move(&entry)
         // A scan that works in parts relies on the MANIFEST's bounds, and would skip the keys outside of them.
-        guard isValid, !tables[position].meta.covers(key) else { return }
-        isValid = false
+        guard entry.isValid, !tables[position].meta.covers(entry.userKey) else { return }
+        entry.detach()
         throw DatabaseReaderError(
             .corruption, file: reader.file.displayName, offset: handle.offset,
             reason: "keys out of order: the table has a key outside of its range in the MANIFEST")
@@ -89,21 +83,17 @@ final class TableRunCursor: InternalCursor {
 
     /// A scan reads each block once, so only seeks use the cache.
     private func contents(of handle: BlockHandle, _ reader: TableReader, isSeek: Bool) throws
-        -> UnsafeBufferPointer<UInt8>
+        -> ByteBuffer
     {
-        if isSeek {
-            let block = try cache.dataBlock(handle, of: tables[position], reader)
-            cachedBlock = block
-            return block.contents
-        }
-        let stored = try window.bytes(at: handle.offset, count: handle.size + BlockHandle.trailerSize)
+        if isSeek { return try cache.dataBlock(handle, of: tables[position], reader) }
+        let stored = try window.bytes(at: handle.offset, count: handle.storedSize)
         return try reader.decoder.decode(stored, handle, scratch: scratch, isData: true)
     }
 
     /// Goes on to the following blocks and tables until there is an entry or nothing is left.
-    private func skipEmptyBlocks(isSeek: Bool) throws {
+    private func skipEmptyBlocks(_ entry: inout BlockCursor, isSeek: Bool) throws {
         guard var reader else { return }
-        while !(index.handle != nil && isValid) {
+        while !(index.handle != nil && entry.isValid) {
             if index.handle != nil {
                 try index.next()
             } else {
@@ -111,7 +101,7 @@ final class TableRunCursor: InternalCursor {
                 reader = following
                 try index.seekToFirst()
             }
-            try loadFromIndex(reader, isSeek: isSeek) { try data.seekToFirst() }
+            try loadFromIndex(reader, &entry, isSeek: isSeek) { try $0.seekToFirst() }
         }
     }
 }
@@ -119,7 +109,7 @@ final class TableRunCursor: InternalCursor {
 extension [TableFile] {
     /// In tables sorted by key: the index of the first that ends at or after `target`; `count` if
     /// there is none.
-    func firstIndex(notBefore target: InternalKeyView) -> Int {
+    func firstIndex(notBefore target: InternalKey) -> Int {
         var low = 0
         var high = count
         while low < high {

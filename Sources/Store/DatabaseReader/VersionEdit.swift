@@ -57,9 +57,8 @@ struct VersionEdit {
     private(set) var isOfRocksDB = false
 
     /// Throws `Malformed` unless the record is a complete, valid version edit.
-    init(decoding record: UnsafeBufferPointer<UInt8>) throws {
-        guard let start = record.baseAddress, record.count > 0 else { return }
-        var reader = ByteReader(start, count: record.count)
+    init(decoding record: Span<UInt8>) throws {
+        var reader = ByteReader(record)
         while reader.remaining > 0 {
             let tag = try Self.require(reader.varint32(), "tag")
             if tag > Tag.previousLogNumber {
@@ -147,8 +146,8 @@ struct VersionEdit {
     }
 
     static func key(from reader: inout ByteReader) throws -> InternalKey {
-        let bytes = try require(reader.lengthPrefixed(), "internal key")
-        return try require(InternalKey(encoded: bytes), "internal key")
+        let range = try require(reader.lengthPrefixed(), "internal key")
+        return try require(InternalKey(encoded: reader.bytes(in: range)), "internal key")
     }
 
     static func require<Value>(_ value: Value?, _ what: String) throws -> Value {
@@ -159,6 +158,7 @@ struct VersionEdit {
     }
 
     private static func text(from reader: inout ByteReader, _ what: String) throws -> String {
-        String(decoding: try require(reader.lengthPrefixed(), what).prefix(200), as: UTF8.self)
+        let range = try require(reader.lengthPrefixed(), what)
+        return reader.bytes(in: range).extracting(first: 200).text
     }
 }

@@ -1,21 +1,25 @@
 import Synchronization
 
 extension InternalCursor {
-    /// Whether the current entry gives its key a value, and does not delete it.
+    /// Whether the current entry gives its key a value that no deleted range hides.
     /// - Throws: ``DatabaseReaderError`` for an entry whose kind is unknown, or specific to RocksDB and
     ///   unsupported.
-    static func isValue(
-        _ key: InternalKeyView, at location: @autoclosure () -> (file: String, offset: Int?)
-    ) throws -> Bool {
-        switch UInt8(truncatingIfNeeded: key.trailer) {
+    @inline(never)
+    func isValue(despite deletedRanges: DeletedRanges?) throws -> Bool {
+        if let deletedRanges, deletedRanges.hide(entry.key) { return false }
+        switch entry.kind {
         case EntryKind.value: return true
         case EntryKind.deletion, EntryKind.singleDeletion: return false
-        case let kind:
-            let (file, offset) = location()
-            throw DatabaseReaderError(
-                EntryKind.isKnown(kind) ? .unsupported : .corruption, file: file, offset: offset,
-                reason: "key \(key.userBytes.readableKey) has \(EntryKind.name(of: kind))")
+        case let kind: throw refusal(of: kind)
         }
+    }
+
+    private func refusal(of kind: UInt8) -> DatabaseReaderError {
+        let key = entry.userKey.readableKey
+        return DatabaseReaderError(
+            EntryKind.isKnown(kind) ? .unsupported : .corruption, file: location.file,
+            offset: location.offset,
+            reason: "key \(key) has \(EntryKind.name(of: kind))")
     }
 }
 

@@ -19,17 +19,16 @@ struct WriteBatchReplay {
         self.file = file
     }
 
-    mutating func apply(_ record: UnsafeBufferPointer<UInt8>, at offset: Int) throws {
-        guard let start = record.baseAddress, record.count >= Self.headerSize else {
+    mutating func apply(_ record: Span<UInt8>, at offset: Int) throws {
+        guard record.count >= Self.headerSize else {
             throw corruption(offset, "batch of \(record.count) bytes, shorter than its header")
         }
-        let first = loadFixed64(start)
-        let count = UInt64(loadFixed32(start + 8))
+        let first = record.fixed64(at: 0)
+        let count = UInt64(record.fixed32(at: 8))
         guard first <= maximumSequence, first + count <= maximumSequence else {
             throw corruption(offset, "batch with sequence number \(first), which is over 56 bits")
         }
-        var reader = ByteReader(
-            start + Self.headerSize, count: record.count - Self.headerSize)
+        var reader = ByteReader(record, from: Self.headerSize)
         var found: UInt64 = 0
         while let type = reader.byte() {
             let kind = try kind(type, at: offset)
@@ -68,27 +67,22 @@ struct WriteBatchReplay {
             }
             columnFamily = number
         }
-        var key = UnsafeBufferPointer<UInt8>(start: nil, count: 0)
-        if kind.hasKey {
-            guard let bytes = reader.lengthPrefixed() else {
-                throw corruption(offset, "batch with a malformed key")
-            }
-            key = bytes
+        guard let keyRange = kind.hasKey ? reader.lengthPrefixed() : 0..<0 else {
+            throw corruption(offset, "batch with a malformed key")
         }
-        var value = UnsafeBufferPointer<UInt8>(start: nil, count: 0)
-        if kind.hasValue {
-            guard let bytes = reader.lengthPrefixed() else {
-                throw corruption(offset, "batch with a malformed value")
-            }
-            value = bytes
+        guard let valueRange = kind.hasValue ? reader.lengthPrefixed() : 0..<0 else {
+            throw corruption(offset, "batch with a malformed value")
         }
+        let key = reader.bytes(in: keyRange)
+        let value = reader.bytes(in: valueRange)
         // Stores with additional column families are rejected, so any other family here has been dropped.
         guard let entry = kind.entry, columnFamily == 0 else { return }
         switch entry {
         case EntryKind.value, EntryKind.deletion, EntryKind.singleDeletion:
             try table.add(key: key, value: value, trailer: sequence << 8 | UInt64(entry), for: file)
         case EntryKind.rangeDeletion:
-            table.add(DeletedRange(start: Array(key), end: Array(value), sequence: sequence))
+            table.add(
+                DeletedRange(start: Array(copying: key), end: Array(copying: value), sequence: sequence))
         default:
             throw DatabaseReaderError(
                 .unsupported, file: file, offset: offset,

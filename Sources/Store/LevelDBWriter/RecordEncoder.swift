@@ -27,7 +27,7 @@ enum RecordEncoder {
                 ? (isLast ? PieceKind.full : PieceKind.first)
                 : (isLast ? PieceKind.last : PieceKind.middle)
             let piece = [kind] + record[done..<done + count]
-            output.append(fixed32: piece.withUnsafeBytes { TableChecksum.masked($0) })
+            output.append(fixed32: TableChecksum.masked(piece.span))
             output.append(UInt8(truncatingIfNeeded: count))
             output.append(UInt8(truncatingIfNeeded: count >> 8))
             output.append(contentsOf: piece)

@@ -75,9 +75,7 @@ struct TableEncoder {
         }
         let size = output.count - start
         output.append(type)
-        let crc = output.withUnsafeBytes {
-            TableChecksum.masked(UnsafeRawBufferPointer(rebasing: $0[start...]))
-        }
+        let crc = TableChecksum.masked(output.span.extracting(start...))
         output.append(fixed32: crc)
         var handle: [UInt8] = []
         handle.append(varint: start)

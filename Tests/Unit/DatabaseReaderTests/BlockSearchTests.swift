@@ -12,21 +12,17 @@ import Testing
     private static let threeKeys = index(["a", "b", "c"].map { HandMade.key($0, 1) })
     private static let oneRestart: [UInt8] = [0, 0, 0, 0, 1, 0, 0, 0]
 
-    private func withKey(_ name: String, _ sequence: UInt64, _ body: (InternalKeyView) throws -> Void)
-        rethrows
-    {
-        let key = HandMade.key(name, sequence)
-        try withBytes(of: key) { try body(InternalKeyView(encoded: $0, count: key.count)) }
+    private func key(_ name: String, _ sequence: UInt64) -> InternalKey {
+        InternalKey(userKey: Array(name.utf8), trailer: sequence << 8 | 1)
     }
 
     private func withIndex<R>(
-        _ block: [UInt8], _ encoding: IndexEncoding = IndexEncoding(), _ body: (IndexBlockCursor) throws -> R
+        _ block: [UInt8], _ encoding: IndexEncoding = IndexEncoding(),
+        _ body: (inout IndexBlockCursor) throws -> R
     ) throws -> R {
-        try block.withUnsafeBufferPointer { bytes in
-            let cursor = IndexBlockCursor()
-            try cursor.attach(bytes, encoding, file: "table", blockOffset: 0, limit: 100)
-            return try body(cursor)
-        }
+        var cursor = IndexBlockCursor()
+        try cursor.attach(ByteBuffer(block), encoding, file: "table", blockOffset: 0, limit: 100)
+        return try body(&cursor)
     }
 
     private func offsets(in block: [UInt8], _ encoding: IndexEncoding = IndexEncoding()) throws -> [Int] {
@@ -45,7 +41,7 @@ import Testing
         of name: String, _ sequence: UInt64, in block: [UInt8], _ encoding: IndexEncoding = IndexEncoding()
     ) throws -> Int? {
         try withIndex(block, encoding) { cursor in
-            try withKey(name, sequence, cursor.seek)
+            try cursor.seek(key(name, sequence))
             return cursor.handle?.offset
         }
     }
@@ -88,14 +84,11 @@ import Testing
         let block = HandMade.replacing(Self.threeKeys, at: 0, with: [5])
         #expect(try offset(of: "c", 1, in: block) == 20)
 
-        let storage = CurrentEntry.makeStorage()
-        defer { storage.deallocate() }
-        let cursor = BlockCursor(storage: storage)
-        try block.withUnsafeBufferPointer { bytes in
-            try cursor.attach(bytes, file: "table", blockOffset: 0)
-            try withKey("c", 1, cursor.seek)
-            #expect(Array(storage.pointee.value) == [20, 0])
-        }
+        var cursor = BlockCursor()
+        try cursor.attach(ByteBuffer(block), file: "table", blockOffset: 0)
+        try cursor.seek(key("c", 1))
+        let value = Array(copying: cursor.value)
+        #expect(value == [20, 0])
     }
 
     @Test func `a cursor that is not positioned stays invalid when it advances`() throws {
@@ -103,25 +96,17 @@ import Testing
             try cursor.next()
             #expect(cursor.handle == nil)
         }
-        let storage = CurrentEntry.makeStorage()
-        defer { storage.deallocate() }
-        let cursor = BlockCursor(storage: storage)
-        try Self.threeKeys.withUnsafeBufferPointer { bytes in
-            try cursor.attach(bytes, file: "table", blockOffset: 0)
-            try cursor.next()
-            #expect(!storage.pointee.isValid)
-        }
+        var cursor = BlockCursor()
+        try cursor.attach(ByteBuffer(Self.threeKeys), file: "table", blockOffset: 0)
+        try cursor.next()
+        #expect(!cursor.isValid)
     }
 
     @Test func `a block's first entry cannot share bytes with the block before`() throws {
-        let storage = CurrentEntry.makeStorage()
-        defer { storage.deallocate() }
-        let cursor = BlockCursor(storage: storage)
+        var cursor = BlockCursor()
         func start(_ block: [UInt8]) throws {
-            try block.withUnsafeBufferPointer { bytes in
-                try cursor.attach(bytes, file: "table", blockOffset: 0)
-                try cursor.seekToFirst()
-            }
+            try cursor.attach(ByteBuffer(block), file: "table", blockOffset: 0)
+            try cursor.seekToFirst()
         }
         try start(Self.threeKeys)
         let error = #expect(throws: DatabaseReaderError.self) {
@@ -131,24 +116,22 @@ import Testing
     }
 
     @Test func `the restart of an empty block must be 0`() throws {
-        let storage = CurrentEntry.makeStorage()
-        defer { storage.deallocate() }
-        let cursor = BlockCursor(storage: storage)
+        var cursor = BlockCursor()
         func seek(restart: UInt8) throws {
-            try HandMade.replacing(Self.oneRestart, at: 0, with: [restart]).withUnsafeBufferPointer { bytes in
-                try cursor.attach(bytes, file: "table", blockOffset: 0)
-                try withKey("a", 1, cursor.seek)
-            }
+            try cursor.attach(
+                ByteBuffer(HandMade.replacing(Self.oneRestart, at: 0, with: [restart])), file: "table",
+                blockOffset: 0)
+            try cursor.seek(key("a", 1))
         }
         try seek(restart: 0)
-        #expect(!storage.pointee.isValid)
+        #expect(!cursor.isValid)
         let error = #expect(throws: DatabaseReaderError.self) { try seek(restart: 1) }
         #expect(error?.reason == "restart 0 points outside of the block's entries")
     }
 
     @Test func `a hash table may fill the rest of its block`() throws {
         let block: [UInt8] = [0xff, 0xff, 0xff, 3, 0, 0, 0, 0, 0x80]
-        let layout = try block.withUnsafeBufferPointer(BlockLayout.init)
+        let layout = try BlockLayout(block.span)
         #expect(layout.entriesEnd == 0)
         #expect(layout.restartCount == 0)
     }
@@ -168,23 +151,22 @@ import Testing
         let header = HandMade.varint(claim)
         let block = header + HandMade.filler(size - header.count)
         let problem = #expect(throws: BlockScratch.Problem.self) {
-            try block.withUnsafeBufferPointer {
-                try BlockScratch().unpack($0, compression, hasSize: true, dictionary: nil, file: "table")
-                    .count
-            }
+            try BlockScratch().unpack(block.span, compression, hasSize: true, dictionary: nil, file: "table")
+                .count
         }
         #expect(problem?.reason == reason)
     }
 
     @Test func `a reader refuses a negative number of bytes`() {
-        withBytes(of: [1, 2]) { start in
-            var reader = ByteReader(start, count: 2)
-            let bytes = reader.bytes(-1)
-            #expect(bytes == nil)
-        }
+        let bytes: [UInt8] = [1, 2]
+        var reader = ByteReader(bytes.span)
+        let range = reader.skip(-1)
+        #expect(range == nil)
     }
 
     @Test func `a key in a message has its backslashes and control characters escaped`() {
-        #expect(Array("a\\b\0~".utf8).withUnsafeBufferPointer(\.readableKey) == #"a\x5cb\x00~"#)
+        let key = Array("a\\b\0~".utf8)
+        let text = key.span.readableKey
+        #expect(text == #"a\x5cb\x00~"#)
     }
 }

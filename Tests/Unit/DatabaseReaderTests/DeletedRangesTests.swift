@@ -20,9 +20,8 @@ struct DeletedRangesTests {
                 let newest =
                     ranges.filter { $0.start[0] <= key && key < $0.end[0] }.map(\.sequence).max() ?? 0
                 for sequence in [UInt64(0), 5, 10, 19] {
-                    let isHidden = withBytes(of: [key]) {
-                        pieces.hide(InternalKeyView(userKey: $0, userCount: 1, trailer: sequence << 8 | 1))
-                    }
+                    let entry = InternalKey(userKey: [key], trailer: sequence << 8 | 1)
+                    let isHidden = pieces.hide(entry.view)
                     #expect(isHidden == (newest > sequence))
                 }
             }

@@ -16,8 +16,8 @@ import Testing
     }
 
     private func read(_ window: ReadWindow, _ range: Range<Int>) throws -> [UInt8] {
-        let start = try window.bytes(at: range.lowerBound, count: range.count)
-        return Array(UnsafeBufferPointer(start: start, count: range.count))
+        let bytes = try window.bytes(at: range.lowerBound, count: range.count)
+        return Array(copying: bytes.span)
     }
 
     @Test func `a directory that cannot be opened is not taken for a missing one`() throws {

@@ -49,7 +49,7 @@ enum HandMade {
         _ block: [UInt8], compression: UInt8 = 0, checksum: BlockChecksum = .ofLevelDB, at offset: Int = 0
     ) -> [UInt8] {
         let bytes = block + [compression]
-        return bytes + fixed32(withBytes(of: bytes) { checksum.compute($0, bytes.count, at: offset) })
+        return bytes + fixed32(checksum.compute(bytes.span, at: offset))
     }
 
     /// A write batch with one put.
@@ -152,7 +152,7 @@ struct HandMadeTable {
     func checkedFooter(at offset: Int, metaindexSize: Int) -> [UInt8] {
         let fields = [0x007a_003e, 0, Int(checksum.context), metaindexSize].flatMap { HandMade.fixed32($0) }
         let bytes = footer(fields)
-        let sum = withBytes(of: bytes) { checksum.compute($0, bytes.count, at: offset) }
+        let sum = checksum.compute(bytes.span, at: offset)
         return HandMade.replacing(bytes, at: 5, with: HandMade.fixed32(sum))
     }
 }

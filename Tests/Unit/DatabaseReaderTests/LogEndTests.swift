@@ -29,8 +29,8 @@ import Testing
     }
 
     private func extent(count: Int, _ operations: [UInt8]) -> BatchExtent {
-        HandMade.join(HandMade.fixed64(5), HandMade.fixed32(count), operations)
-            .withUnsafeBufferPointer(BatchExtent.init)
+        let batch = HandMade.join(HandMade.fixed64(5), HandMade.fixed32(count), operations)
+        return BatchExtent(batch.span)
     }
 
     @Test func `only a data record of a write-ahead log can be torn`() throws {
@@ -110,19 +110,19 @@ import Testing
         #expect(failure(own + garbage + own)?.reason.hasSuffix("the log continues at byte 65536") == true)
     }
 
-    @Test func `a record belongs to a log only if its complete header has that number`() {
-        func isOwn(_ bytes: [UInt8], available: Int) -> Bool {
-            withBytes(of: bytes) { LogPiece($0, isOfLog: true).isOf(7, available: available) }
+    @Test func `a record belongs to a log only if its complete header has that number`() throws {
+        func isOwn(_ bytes: [UInt8], available: Int) throws -> Bool {
+            try LogPiece(ByteBuffer(bytes), isOfLog: true).isOf(7, available: available)
         }
-        #expect(isOwn(HandMade.numbered(log: 7, []), available: 11))
-        #expect(!isOwn(HandMade.numbered(log: 7, []), available: 10))
-        #expect(!isOwn(LogFileTests.piece(1, [7, 0, 0, 0]), available: 11))
+        #expect(try isOwn(HandMade.numbered(log: 7, []), available: 11))
+        #expect(try !isOwn(HandMade.numbered(log: 7, []), available: 10))
+        #expect(try !isOwn(LogFileTests.piece(1, [7, 0, 0, 0]), available: 11))
     }
 
     @Test func `a batch needs its header, and then its first operation`() {
-        #expect(
-            HandMade.filler(11, 0).withUnsafeBufferPointer(BatchExtent.init).end
-                == .cutOff(needs: 12, isLast: false))
+        let short = HandMade.filler(11, 0)
+        let end = BatchExtent(short.span).end
+        #expect(end == .cutOff(needs: 12, isLast: false))
         #expect(extent(count: 1, []).end == .cutOff(needs: 13, isLast: false))
     }
 
@@ -138,11 +138,9 @@ import Testing
     @Test func `a last fragment continues the collected batch, and a full record does not`() throws {
         let batch = HandMade.batch(1)
         var pieces = RecordPieces(file: "log")
-        try Array(batch.prefix(10)).withUnsafeBufferPointer { try pieces.append($0) }
+        try pieces.append(ByteBuffer(Array(batch.prefix(10))))
         func extent(_ piece: [UInt8]) throws -> BatchExtent {
-            try withBytes(of: piece) {
-                try pieces.extent(of: LogPiece($0, isOfLog: true), available: piece.count)
-            }
+            try pieces.extent(of: LogPiece(ByteBuffer(piece), isOfLog: true), available: piece.count)
         }
         let last = try extent(LogFileTests.piece(4, Array(batch.dropFirst(10))))
         #expect(last.end == .complete(7))
@@ -155,9 +153,7 @@ import Testing
             let batch = HandMade.replacing(HandMade.batch(1), at: 8, with: [count])
             let record = HandMade.replacing(LogFileTests.piece(1, batch), at: 4, with: [99])
             var pieces = RecordPieces(file: "log")
-            return try withBytes(of: record) {
-                try pieces.repaired(at: $0, available: 24, isOfLog: true)?.size
-            }
+            return try pieces.repaired(at: ByteBuffer(record), available: 24, isOfLog: true)?.size
         }
         #expect(try repairedSize(count: 1) == 24)
         #expect(try repairedSize(count: 2) == nil)
@@ -168,8 +164,8 @@ import Testing
         func lastSequence(first: UInt64, count: Int) throws -> UInt64? {
             let deletions = (0..<count).flatMap { [0, 1, UInt8($0)] as [UInt8] }
             var replay = WriteBatchReplay(table: MemTable(), file: "log")
-            try HandMade.join(HandMade.fixed64(first), HandMade.fixed32(count), deletions)
-                .withUnsafeBufferPointer { try replay.apply($0, at: 0) }
+            let batch = HandMade.join(HandMade.fixed64(first), HandMade.fixed32(count), deletions)
+            try replay.apply(batch.span, at: 0)
             return replay.lastSequence
         }
         #expect(try lastSequence(first: largest - 1, count: 1) == largest - 1)

@@ -11,7 +11,8 @@ struct LogFileTests {
 
     /// A physical record with its masked checksum.
     static func piece(_ kind: UInt8, _ payload: [UInt8]) -> [UInt8] {
-        let crc = withBytes(of: [kind] + payload) { Checksum.crc32c($0, payload.count + 1) }
+        let covered = [kind] + payload
+        let crc = Checksum.crc32c(covered.span)
         let masked = ((crc >> 15) | (crc << 17)) &+ 0xa282_ead8
         return (0..<4).map { UInt8(truncatingIfNeeded: masked >> (8 * $0)) }
             + [UInt8(payload.count & 0xff), UInt8(payload.count >> 8), kind] + payload
@@ -23,7 +24,7 @@ struct LogFileTests {
         let file = try #require(try OpenDirectory(path: directory.path).openIfPresent("log"))
         var records: [Record] = []
         try LogFile(file, number: number, limit: bytes.count).forEachRecord {
-            records.append(Record(bytes: Array($0), offset: $1))
+            records.append(Record(bytes: Array(copying: $0.span), offset: $1))
         }
         return records
     }
@@ -36,7 +37,9 @@ struct LogFileTests {
 
     @Test("The checksum is that of the published test vector")
     func checksum() {
-        #expect(withBytes(of: Array("123456789".utf8)) { Checksum.crc32c($0, 9) } == 0xe306_9283)
+        let digits = Array("123456789".utf8)
+        let crc = Checksum.crc32c(digits.span)
+        #expect(crc == 0xe306_9283)
     }
 
     @Test("A log cut anywhere yields the records before the cut")

@@ -28,14 +28,13 @@ import Testing
     /// One text for each part that a salvage finds in a log of these pieces.
     static func describeParts(_ pieces: [[UInt8]], number: UInt64?) throws -> [String] {
         var parts: [String] = []
-        try pieces.flatMap(\.self).withUnsafeBufferPointer { bytes in
-            var salvage = LogSalvage(bytes, number: number, file: "log")
-            try salvage?.forEachPart { part, offset in
-                switch part {
-                case .record(let record): parts.append("\(record.count) bytes at \(offset)")
-                case .corruption(let range, _): parts.append("corrupt \(range)")
-                case .unwritten(let range): parts.append("unwritten \(range)")
-                }
+        let bytes = try ByteBuffer(pieces.flatMap(\.self))
+        var salvage = LogSalvage(bytes, number: number, file: "log")
+        try salvage?.forEachPart { part, offset in
+            switch part {
+            case .record(let record): parts.append("\(record.count) bytes at \(offset)")
+            case .corruption(let range, _): parts.append("corrupt \(range)")
+            case .unwritten(let range): parts.append("unwritten \(range)")
             }
         }
         return parts
@@ -107,7 +106,7 @@ import Testing
             (1, "ab\0cd"),
         ]
         let bytes = operations.flatMap { [$0, UInt8($1.utf8.count)] + $1.utf8 }
-        let keys = bytes.withUnsafeBufferPointer { LostNames.keys(in: $0[0..<$0.count]) }
+        let keys = LostNames.keys(in: bytes.span)
         #expect(keys.map { String(decoding: $0, as: UTF8.self) } == ["ab\0cd", "ab\0c"])
     }
 }

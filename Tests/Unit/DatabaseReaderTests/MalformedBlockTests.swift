@@ -24,31 +24,23 @@ import Testing
         (block(entry(1) + entry(2, shared: 1), restarts: [0, 14]), "restart 1 points to a malformed entry"),
     ]
 
-    private func withKey(_ byte: UInt8, _ body: (InternalKeyView) throws -> Void) rethrows {
-        try withBytes(of: [byte]) { try body(InternalKeyView(userKey: $0, userCount: 1, trailer: .max)) }
-    }
+    private func key(_ byte: UInt8) -> InternalKey { InternalKey(userKey: [byte], trailer: .max) }
 
     /// The cursor has read another block before, whose last key must not complete this one's.
     @Test(arguments: malformed) func `a data block's error gives its location`(block: [UInt8], reason: String)
         throws
     {
-        let storage = CurrentEntry.makeStorage()
-        defer { storage.deallocate() }
-        let cursor = BlockCursor(storage: storage)
-        try Self.intact.withUnsafeBufferPointer { bytes in
-            try cursor.attach(bytes, file: "other", blockOffset: 0)
-            try withKey(2, cursor.seek)
-            #expect(storage.pointee.isValid)
-        }
-        try block.withUnsafeBufferPointer { bytes in
-            try cursor.attach(bytes, file: "table", blockOffset: 77)
-            #expect(!storage.pointee.isValid)
-            let error = #expect(throws: DatabaseReaderError.self) { try withKey(9, cursor.seek) }
-            #expect(error?.reason == reason)
-            #expect(error?.file == "table")
-            #expect(error?.offset == 77)
-            #expect(!storage.pointee.isValid)
-        }
+        var cursor = BlockCursor()
+        try cursor.attach(ByteBuffer(Self.intact), file: "other", blockOffset: 0)
+        try cursor.seek(key(2))
+        #expect(cursor.isValid)
+        try cursor.attach(ByteBuffer(block), file: "table", blockOffset: 77)
+        #expect(!cursor.isValid)
+        let error = #expect(throws: DatabaseReaderError.self) { try cursor.seek(key(9)) }
+        #expect(error?.reason == reason)
+        #expect(error?.file == "table")
+        #expect(error?.offset == 77)
+        #expect(!cursor.isValid)
     }
 
     @Test(arguments: malformed) func `an index block's error gives its location`(
@@ -56,20 +48,16 @@ import Testing
     )
         throws
     {
-        let cursor = IndexBlockCursor()
-        try Self.intact.withUnsafeBufferPointer { bytes in
-            try cursor.attach(bytes, IndexEncoding(), file: "other", blockOffset: 0, limit: 5)
-            try withKey(2, cursor.seek)
-            #expect(cursor.handle?.end == 5)
-        }
-        try block.withUnsafeBufferPointer { bytes in
-            try cursor.attach(bytes, IndexEncoding(), file: "table", blockOffset: 77, limit: 5)
-            #expect(cursor.handle == nil)
-            let error = #expect(throws: DatabaseReaderError.self) { try withKey(9, cursor.seek) }
-            #expect(error?.reason == reason)
-            #expect(error?.file == "table")
-            #expect(error?.offset == 77)
-        }
+        var cursor = IndexBlockCursor()
+        try cursor.attach(ByteBuffer(Self.intact), IndexEncoding(), file: "other", blockOffset: 0, limit: 5)
+        try cursor.seek(key(2))
+        #expect(cursor.handle?.end == 5)
+        try cursor.attach(ByteBuffer(block), IndexEncoding(), file: "table", blockOffset: 77, limit: 5)
+        #expect(cursor.handle == nil)
+        let error = #expect(throws: DatabaseReaderError.self) { try cursor.seek(key(9)) }
+        #expect(error?.reason == reason)
+        #expect(error?.file == "table")
+        #expect(error?.offset == 77)
     }
 
     @Test func `a block handle must end within the table`() {
@@ -82,15 +70,15 @@ import Testing
 
     @Test func `the hint that keys are evenly spread is ignored`() throws {
         let bytes: [UInt8] = [0, 0, 0, 0, 1, 0, 0, 0x20]
-        #expect(try bytes.withUnsafeBufferPointer(BlockLayout.init).restartCount == 1)
+        let layout = try BlockLayout(bytes.span)
+        #expect(layout.restartCount == 1)
     }
 
     @Test func `a varint has at most 64 bits`() {
         let values = [1, 2].map { last in
-            withBytes(of: [UInt8](repeating: 0x80, count: 9) + [last]) { start in
-                var reader = ByteReader(start, count: 10)
-                return reader.varint64()
-            }
+            let bytes = [UInt8](repeating: 0x80, count: 9) + [UInt8(last)]
+            var reader = ByteReader(bytes.span)
+            return reader.varint64()
         }
         #expect(values == [1 << 63, nil])
     }
@@ -99,9 +87,9 @@ import Testing
         func unpack(_ bytes: [UInt8], _ compression: Compression, hasSize: Bool = true) -> String {
             let scratch = BlockScratch()
             do {
-                return try bytes.withUnsafeBufferPointer {
-                    "\(Array(try scratch.unpack($0, compression, hasSize: hasSize, dictionary: nil, file: "table")))"
-                }
+                let contents = try scratch.unpack(
+                    bytes.span, compression, hasSize: hasSize, dictionary: nil, file: "table")
+                return "\(Array(copying: contents.span))"
             } catch { return (error as? BlockScratch.Problem)?.reason ?? "\(error)" }
         }
         #expect(unpack([2, 0x20, 7, 8], .lz4) == "[7, 8]")
@@ -116,12 +104,9 @@ import Testing
     @Test func `a compressed record must be a complete frame of a known compression`() throws {
         func unpack(_ record: [UInt8], type: [UInt8]) -> String {
             do {
-                let unpacker = try type.withUnsafeBufferPointer {
-                    try RecordUnpacker($0, file: "log", offset: 0)
-                }
-                return try record.withUnsafeBufferPointer {
-                    "\(Array(try unpacker.unpack($0, file: "log", offset: 0)))"
-                }
+                let unpacker = try RecordUnpacker(ByteBuffer(type), file: "log", offset: 0)
+                let contents = try unpacker.unpack(record.span, file: "log", offset: 0)
+                return "\(Array(copying: contents.span))"
             } catch { return (error as? DatabaseReaderError)?.reason ?? "\(error)" }
         }
         let frame: [UInt8] = [0x28, 0xb5, 0x2f, 0xfd, 0x20, 2, 0x11, 0, 0, 7, 8]

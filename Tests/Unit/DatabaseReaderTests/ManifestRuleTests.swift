@@ -11,7 +11,7 @@ import Testing
     }
 
     private func decode(_ bytes: [UInt8]) throws -> VersionEdit {
-        try bytes.withUnsafeBufferPointer(VersionEdit.init(decoding:))
+        try VersionEdit(decoding: bytes.span)
     }
 
     private func reason(_ bytes: [UInt8]) -> String? {

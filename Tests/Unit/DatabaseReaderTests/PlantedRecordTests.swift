@@ -41,13 +41,10 @@ import Testing
 
     private func keys(_ bytes: [UInt8]) throws -> [String] {
         var keys: [String] = []
-        try withBytes(of: bytes) { start in
-            var salvage = LogSalvage(
-                UnsafeBufferPointer(start: start, count: bytes.count), number: 7, file: "log")
-            try salvage?.forEachPart { part, _ in
-                guard case .record(let record) = part else { return }
-                keys.append(String(decoding: record[14..<14 + Int(record[13])], as: UTF8.self))
-            }
+        var salvage = LogSalvage(try ByteBuffer(bytes), number: 7, file: "log")
+        try salvage?.forEachPart { part, _ in
+            guard case .record(let record) = part else { return }
+            keys.append(record.span.extracting(14..<14 + Int(record[13])).text)
         }
         return keys
     }

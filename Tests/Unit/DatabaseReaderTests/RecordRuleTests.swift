@@ -10,7 +10,7 @@ import Testing
 
     private func replay(_ bytes: [UInt8]) throws -> MemTable {
         var replay = WriteBatchReplay(table: MemTable(), file: "log")
-        try bytes.withUnsafeBufferPointer { try replay.apply($0, at: 0) }
+        try replay.apply(bytes.span, at: 0)
         return replay.table
     }
 
@@ -56,7 +56,8 @@ import Testing
             (batch(count: 1, [4]), .cutOff(needs: 14, isLast: false)),
         ] as [([UInt8], BatchExtent.End)])
     func `a batch's operations show where it ends`(bytes: [UInt8], end: BatchExtent.End) {
-        #expect(bytes.withUnsafeBufferPointer { BatchExtent($0).end } == end)
+        let extent = BatchExtent(bytes.span)
+        #expect(extent.end == end)
     }
 
     @Test func `a group of version edits applies only when it is complete`() throws {
@@ -97,20 +98,33 @@ import Testing
         ] as [([UInt8], String)])
     func `a block's end must fit into the block`(bytes: [UInt8], reason: String) {
         let error = #expect(throws: BlockLayout.Malformed.self) {
-            try bytes.withUnsafeBufferPointer(BlockLayout.init)
+            try BlockLayout(bytes.span)
         }
         #expect(error?.reason.contains(reason) == true)
     }
 
+    @Test(arguments: [0, 1, 2, 3, 7, 64, 100])
+    func `a log's entries are sorted by key, and equal keys keep their order`(count: Int) throws {
+        let keys = (0..<count).map { [UInt8($0 * 37 % 11)] }
+        let table = MemTable()
+        for key in keys { try table.add(key: key.span, value: key.span, trailer: 1, for: "log") }
+        table.sort()
+        let expected = keys.indices.sorted { (keys[$0][0], $0) < (keys[$1][0], $1) }
+        #expect(table.entries.map { $0.offset / 2 } == expected)
+    }
+
     @Test func `numbers may end with their buffer, and not beyond it`() {
-        withBytes(of: [1, 0, 0, 0, 0, 0, 0, 0]) { start in
-            func reader(_ count: Int) -> ByteReader { ByteReader(start, count: count) }
-            var readers = [8, 7, 4, 3].map(reader)
-            let long = [readers[0].fixed64(), readers[1].fixed64()]
-            let short = [readers[2].fixed32(), readers[3].fixed32()]
-            #expect(long == [1, nil])
-            #expect(short == [1, nil])
+        let bytes: [UInt8] = [1, 0, 0, 0, 0, 0, 0, 0]
+        let long = [8, 7].map { count in
+            var reader = ByteReader(bytes.span.extracting(first: count))
+            return reader.fixed64()
         }
+        let short = [4, 3].map { count in
+            var reader = ByteReader(bytes.span.extracting(first: count))
+            return reader.fixed32()
+        }
+        #expect(long == [1, nil])
+        #expect(short == [1, nil])
     }
 
     @Test(arguments: [2, 3] as [Int32])

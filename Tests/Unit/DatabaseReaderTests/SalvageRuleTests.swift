@@ -57,7 +57,8 @@ import Testing
         // The name's zero and space look like the deletion of a key of 32 bytes.
         let name = Array("ab\0 cd".utf8)
         let bytes = HandMade.join([0], HandMade.prefixed(name), [0], HandMade.filler(40))
-        #expect(bytes.withUnsafeBufferPointer { LostNames.keys(in: $0[0..<$0.count]) } == [name])
+        let keys = LostNames.keys(in: bytes.span)
+        #expect(keys == [name])
     }
 
     @Test func `unreadable range deletions are a loss`() throws {
@@ -82,12 +83,12 @@ import Testing
         store.add(HandMadeTable([HandMade.entry("a", 1), HandMade.entry("b", 2)], [HandMade.entry("c", 3)]))
         let table = try SalvagedTable(
             store.snapshot().tables[0][0], in: OpenDirectory(path: store.directory.path))
-        let cursor = SalvagedTableCursor(table) { Issue.record("\($0)") }
-        cursor.seekToFirst()
-        cursor.next()
-        #expect(HandMade.text(cursor.key.userBytes) == "b")
-        cursor.seekToFirst()
-        #expect(HandMade.text(cursor.key.userBytes) == "a")
+        var cursor = InternalCursor(SalvagedTableCursor(table) { Issue.record("\($0)") })
+        try cursor.seekToFirst()
+        try cursor.next()
+        #expect(HandMade.text(Array(copying: cursor.entry.userKey)) == "b")
+        try cursor.seekToFirst()
+        #expect(HandMade.text(Array(copying: cursor.entry.userKey)) == "a")
     }
 
     @Test func `a key is located in the live file with its newest write`() throws {

@@ -41,17 +41,17 @@ import Testing
     @Test func `a merge stays invalid after its last entry, and after a failed seek`() throws {
         addTable(HandMade.entry("a", 1))
         let tables = try store.snapshot().tables[0]
-        let merged = MergingCursor([TableRunCursor(tables, cache: TableCache(verifyChecksums: true))])
+        var merged = MergingCursor([TableRunCursor(tables, cache: TableCache(verifyChecksums: true))])
         try merged.seekToFirst()
         try merged.next()
         try merged.next()
-        #expect(merged.top == nil)
+        #expect(!merged.top.entry.isValid)
 
         try merged.seekToFirst()
-        #expect(merged.top != nil)
+        #expect(merged.top.entry.isValid)
         store.overwrite("000007.ldb", at: 3, with: [0])
         #expect(throws: DatabaseReaderError.self) { try merged.seekToFirst() }
-        #expect(merged.top == nil)
+        #expect(!merged.top.entry.isValid)
     }
 
     @Test func `the newest entry in level 0 wins, whichever table has it`() throws {

@@ -136,13 +136,11 @@ import Testing
         #expect(try snapshot.entries(from: Array("c".utf8)).map { HandMade.text($0.key) } == ["f"])
 
         let reader = try TableReader(snapshot.tables[0][0], verifyChecksums: true)
-        let cursor = TableIndexCursor()
+        var cursor = TableIndexCursor()
         try cursor.attach(reader)
         try cursor.seekToFirst()
         #expect(cursor.handle?.offset == 0)
-        try withBytes(of: [0x7a]) {
-            try cursor.seek(InternalKeyView(userKey: $0, userCount: 1, trailer: .max))
-        }
+        try cursor.seek(InternalKey(userKey: [0x7a], trailer: .max))
         #expect(cursor.handle == nil)
         try cursor.seekToFirst()
         try cursor.attach(reader)

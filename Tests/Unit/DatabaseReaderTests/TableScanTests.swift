@@ -27,7 +27,7 @@ import Testing
         offsets: [Int], lost: [Range<Int>]
     ) {
         let decoder = BlockDecoder(verifyChecksums: true, file: "table", checksum: checksum, hasSizes: true)
-        let scan = try #require(bytes.withUnsafeBufferPointer { TableScan($0, decoder) })
+        let scan = try #require(TableScan(try ByteBuffer(bytes), decoder))
         return (scan.blocks.map(\.offset), scan.lost)
     }
 

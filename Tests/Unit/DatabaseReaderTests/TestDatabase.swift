@@ -172,8 +172,9 @@ struct Entry: Equatable {
 }
 
 func withCharacters<R>(_ bytes: [UInt8], _ body: (UnsafePointer<CChar>, Int) throws -> R) rethrows -> R {
-    try withBytes(of: bytes) { start in
-        try body(UnsafeRawPointer(start).assumingMemoryBound(to: CChar.self), bytes.count)
+    // The extra byte gives an empty array an address.
+    try (bytes + [0]).withUnsafeBytes { start in
+        try body(start.baseAddress!.assumingMemoryBound(to: CChar.self), bytes.count)
     }
 }
 

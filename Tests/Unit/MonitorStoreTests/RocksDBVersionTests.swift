@@ -67,7 +67,8 @@ import Testing
     /// A record of a log or a MANIFEST, with a valid checksum.
     private func record(type: UInt8, _ payload: [UInt8]) -> Data {
         var bytes = ByteBuffer()
-        bytes.writeInteger(([type] + payload).withUnsafeBytes(TableChecksum.masked), endianness: .little)
+        let covered = [type] + payload
+        bytes.writeInteger(TableChecksum.masked(covered.span), endianness: .little)
         bytes.writeInteger(UInt16(payload.count), endianness: .little)
         bytes.writeBytes([type] + payload)
         return Data(bytes.readableBytesView)

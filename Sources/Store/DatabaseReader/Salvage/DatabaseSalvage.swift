@@ -42,7 +42,7 @@ package final class DatabaseSalvage {
 
     /// Returns a cursor for a single pass from the first key to the last. The cursor cannot seek.
     package func makeCursor() -> DatabaseCursor {
-        let logged: [InternalCursor] = memTable.entries.isEmpty ? [] : [MemTableCursor(memTable)]
+        let logged: [EntrySource] = memTable.entries.isEmpty ? [] : [MemTableCursor(memTable)]
         let children = tables.map { table in
             SalvagedTableCursor(table) { [self] part in
                 hasLostTables = true
@@ -138,7 +138,7 @@ package final class DatabaseSalvage {
                 case .record(let record):
                     var replay = WriteBatchReplay(table: memTable, file: contents.file)
                     do {
-                        try replay.apply(record, at: offset)
+                        try replay.apply(record.span, at: offset)
                         gaps.close(before: replay.firstSequence, last: replay.lastSequence)
                     } catch let error as DatabaseReaderError where error.kind == .corruption {
                         gaps.open(contents.file, offset..<offset, error.reason, contents.bytes)
@@ -180,9 +180,9 @@ private struct LogGaps {
     mutating func begin(log file: String) { newLog = file }
 
     mutating func open(
-        _ file: String, _ range: Range<Int>, _ reason: String?, _ bytes: UnsafeBufferPointer<UInt8>
+        _ file: String, _ range: Range<Int>, _ reason: String?, _ bytes: ByteBuffer
     ) {
-        let keys = LostNames.keys(in: bytes[range])
+        let keys = LostNames.keys(in: bytes.span.extracting(range))
         gaps.append(Gap(file: file, offset: range.lowerBound, reason: reason, keys: keys))
     }
 

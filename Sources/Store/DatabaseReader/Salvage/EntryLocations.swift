@@ -27,7 +27,7 @@ package struct EntryLocations {
     }
 
     private mutating func note(_ key: InternalKeyView, _ location: Location) {
-        let bytes = Array(key.userBytes)
+        let bytes = Array(copying: key.userKey)
         guard trailers[bytes] ?? 0 <= key.trailer else { return }
         trailers[bytes] = key.trailer
         locations[bytes] = location
@@ -41,13 +41,14 @@ package struct EntryLocations {
             guard case .record(let record) = part else { return }
             let changes = MemTable()
             var replay = WriteBatchReplay(table: changes, file: name)
-            try replay.apply(record, at: offset)
+            try replay.apply(record.span, at: offset)
             records.append((offset, changes))
         }
         for (index, record) in records.enumerated() {
             let end = index + 1 < records.count ? records[index + 1].start : contents.bytes.count
             let location = Location(file: name, bytes: record.start..<end)
-            for entry in record.changes.entries.indices { note(record.changes.key(at: entry), location) }
+            let arena = record.changes.arena
+            for entry in record.changes.entries { note(entry.key(in: arena.span), location) }
         }
     }
 
@@ -55,11 +56,12 @@ package struct EntryLocations {
         let table = try SalvagedTable(file, in: directory)
         let ends = Dictionary(uniqueKeysWithValues: table.blocks.map { ($0.offset, $0.end) })
         let cursor = SalvagedTableCursor(table) { _ in }
-        cursor.seekToFirst()
-        while cursor.isValid {
-            let start = cursor.location.offset ?? 0
-            note(cursor.key, Location(file: file.name, bytes: start..<(ends[start] ?? start)))
-            cursor.next()
+        var entry = BlockCursor()
+        cursor.seekToFirst(&entry)
+        while entry.isValid {
+            let start = entry.blockOffset
+            note(entry.key, Location(file: file.name, bytes: start..<(ends[start] ?? start)))
+            cursor.next(&entry)
         }
     }
 }

@@ -3,16 +3,15 @@
 /// next fragment with a valid checksum.
 struct LogSalvage {
     enum Part {
-        /// A record's bytes, valid during the call.
-        case record(UnsafeBufferPointer<UInt8>)
+        /// A record's bytes.
+        case record(ByteBuffer)
         /// Corrupt bytes that do not form a record.
         case corruption(Range<Int>, reason: String)
         /// Zeros, or a record truncated by the end of the file. Either a crash or corruption can cause this.
         case unwritten(Range<Int>)
     }
 
-    private let bytes: UnsafeBufferPointer<UInt8>
-    private let start: UnsafePointer<UInt8>
+    private let bytes: ByteBuffer
     /// The log's own number; nil for a MANIFEST.
     private let number: UInt64?
     private let file: String
@@ -29,9 +28,11 @@ struct LogSalvage {
     /// Whether the log was written over an old one.
     private var isRecycled = false
 
-    init?(_ bytes: UnsafeBufferPointer<UInt8>, number: UInt64?, file: String) {
-        guard let start = bytes.baseAddress else { return nil }
-        (self.bytes, self.start, self.number, self.file) = (bytes, start, number, file)
+    init?(_ bytes: ByteBuffer, number: UInt64?, file: String) {
+        guard !bytes.isEmpty else { return nil }
+        self.bytes = bytes
+        self.number = number
+        self.file = file
         pieces = RecordPieces(file: file)
     }
 
@@ -76,21 +77,21 @@ struct LogSalvage {
             return false
         }
         return range.count < LogPiece.headerSize
-            || range.count < LogPiece.numberedHeaderSize && bytes[range].allSatisfy { $0 == 0 }
+            || range.count < LogPiece.numberedHeaderSize && bytes.span.extracting(range).isAllZeros
     }
 
     /// Returns the fragment at `offset` if it is complete and its checksum is valid.
     private func piece(at offset: Int) -> LogPiece? {
         let available = blockEnd(offset) - offset
         guard available >= LogPiece.headerSize else { return nil }
-        let piece = LogPiece(start + offset, isOfLog: number != nil)
+        let piece = LogPiece(bytes[offset...], isOfLog: number != nil)
         return piece.isIntact(available: available) ? piece : nil
     }
 
     private mutating func repairedPiece(at offset: Int) throws -> LogPiece? {
         let available = blockEnd(offset) - offset
         guard available >= LogPiece.headerSize else { return nil }
-        return try pieces.repaired(at: start + offset, available: available, isOfLog: number != nil)
+        return try pieces.repaired(at: bytes[offset...], available: available, isOfLog: number != nil)
     }
 
     /// Returns the offset at which to resume after a corrupt fragment. A value may contain bytes that look
@@ -99,9 +100,9 @@ struct LogSalvage {
         let blockEnd = blockEnd(offset)
         let available = blockEnd - offset
         guard available >= LogPiece.headerSize else { return blockEnd }
-        let piece = LogPiece(start + offset, isOfLog: number != nil)
+        let piece = LogPiece(bytes[offset...], isOfLog: number != nil)
         let declared = offset + piece.size
-        let payload = declared - piece.payload.count
+        let payload = declared - piece.length
         var covered = 0
         if number != nil, unpacker == nil {
             let extent = try pieces.extent(of: piece, available: available)
@@ -118,7 +119,7 @@ struct LogSalvage {
         }
         // The type determines the header's size but may itself be corrupt, so try both sizes.
         let ends = [LogPiece.headerSize, LogPiece.numberedHeaderSize].map {
-            offset + $0 + piece.payload.count
+            offset + $0 + piece.length
         }
         if let end = ends.first(where: { isBoundary($0, in: blockEnd) }) { return end }
         let isConsistent = payload + covered <= declared
@@ -153,15 +154,16 @@ struct LogSalvage {
         let space = LogFile.blockSize - offset % LogFile.blockSize
         guard piece.kind == .full || piece.kind == .first && piece.size == space else { return false }
         guard number != nil, unpacker == nil, let lastSequence,
-            piece.payload.count >= WriteBatchReplay.headerSize, let start = piece.payload.baseAddress
+            piece.length >= WriteBatchReplay.headerSize
         else { return true }
-        let sequence = loadFixed64(start)
+        let payload = piece.payload
+        let sequence = payload.span.fixed64(at: 0)
         return sequence > lastSequence && sequence - lastSequence <= UInt64(max(0, offset - lastEnd)) + 1
     }
 
     private mutating func pass(_ range: Range<Int>, _ body: (Part, Int) throws -> Void) throws {
-        let piece = LogPiece(start + range.lowerBound, isOfLog: number != nil)
-        let isZero = bytes[range].allSatisfy { $0 == 0 }
+        let piece = LogPiece(bytes[range.lowerBound...], isOfLog: number != nil)
+        let isZero = bytes.span.extracting(range).isAllZeros
         var isCutOff = range.upperBound == bytes.count && piece.size > range.count && piece.kind != nil
         if isCutOff, number != nil, unpacker == nil {
             isCutOff =
@@ -217,15 +219,13 @@ struct LogSalvage {
     }
 
     private mutating func hand(
-        _ record: UnsafeBufferPointer<UInt8>, at offset: Int, end: Int, _ body: (Part, Int) throws -> Void
+        _ record: ByteBuffer, at offset: Int, end: Int, _ body: (Part, Int) throws -> Void
     ) throws {
-        if number != nil, unpacker == nil, record.count >= WriteBatchReplay.headerSize,
-            let start = record.baseAddress
-        {
-            lastSequence = loadFixed64(start) &+ UInt64(loadFixed32(start + 8)) &- 1
+        if number != nil, unpacker == nil, record.count >= WriteBatchReplay.headerSize {
+            lastSequence = record.span.fixed64(at: 0) &+ UInt64(record.span.fixed32(at: 8)) &- 1
             lastEnd = end
         }
         guard let unpacker else { return try body(.record(record), offset) }
-        try body(.record(unpacker.unpack(record, file: file, offset: offset)), offset)
+        try body(.record(unpacker.unpack(record.span, file: file, offset: offset)), offset)
     }
 }

@@ -32,24 +32,25 @@ enum LostNames {
     private static let longest = 1000
     private static let most = 10_000
 
-    static func keys(in bytes: Slice<UnsafeBufferPointer<UInt8>>) -> [[UInt8]] {
-        guard let start = bytes.base.baseAddress, !bytes.isEmpty else { return [] }
+    static func keys(in bytes: Span<UInt8>) -> [[UInt8]] {
         var keys: [[UInt8]] = []
         var seen: Set<[UInt8]> = []
-        var index = bytes.startIndex
-        while index + 4 < bytes.endIndex, keys.count < most {
+        var index = 0
+        while index + 4 < bytes.count, keys.count < most {
             defer { index += 1 }
             guard bytes[index] <= 1 else { continue }
-            var reader = ByteReader(start + index + 1, count: bytes.endIndex - index - 1)
-            guard let key = reader.lengthPrefixed(), isKey(key) else { continue }
-            index += key.count + 1
-            if seen.insert(Array(key)).inserted { keys.append(Array(key)) }
+            var reader = ByteReader(bytes, from: index + 1)
+            guard let range = reader.lengthPrefixed(), isKey(bytes.extracting(range)) else { continue }
+            index += range.count + 1
+            let key = Array(copying: bytes.extracting(range))
+            if seen.insert(key).inserted { keys.append(key) }
         }
         return keys
     }
 
-    private static func isKey(_ bytes: UnsafeBufferPointer<UInt8>) -> Bool {
-        guard (3...longest).contains(bytes.count), let zero = bytes.firstIndex(of: 0), zero > 1,
+    private static func isKey(_ bytes: Span<UInt8>) -> Bool {
+        guard (3...longest).contains(bytes.count), let zero = bytes.indices.first(where: { bytes[$0] == 0 }),
+            zero > 1,
             zero + 1 < bytes.count
         else { return false }
         return bytes.indices.allSatisfy { $0 == zero || (0x20..<0x7f).contains(bytes[$0]) }

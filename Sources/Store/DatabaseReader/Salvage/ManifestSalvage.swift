@@ -50,7 +50,7 @@ struct ManifestSalvage {
         try salvage.forEachPart { part, offset in
             switch part {
             case .record(let record):
-                guard let edit = try? VersionEdit(decoding: record) else { break }
+                guard let edit = try? VersionEdit(decoding: record.span) else { break }
                 apply(edit)
             case .corruption(_, let reason):
                 lost.append(LostPart(file: contents.file, offset: offset, reason: reason))
@@ -101,45 +101,41 @@ struct ManifestSalvage {
 }
 
 /// The entire contents of a file, in memory.
-final class FileContents {
+struct FileContents {
     private static let largest = 4 << 30
     private static let sectorSize = 4096
 
     /// The file name for error messages.
     let file: String
-    private let buffer = ByteBuffer()
-    private let count: Int
-
-    var bytes: UnsafeBufferPointer<UInt8> {
-        UnsafeBufferPointer(start: count > 0 ? UnsafePointer(buffer.base) : nil, count: count)
-    }
+    private(set) var bytes = ByteBuffer()
 
     init(_ directory: OpenDirectory, _ name: String) throws {
         file = directory.displayName(of: name)
         guard let opened = try directory.openIfPresent(name) else {
             throw DatabaseReaderError(.missingFile, file: file, reason: "no such file")
         }
-        count = opened.status.size
+        let count = opened.status.size
         guard count <= Self.largest else {
             throw DatabaseReaderError(
                 .unsupported, file: file, reason: "file of more than \(Self.largest) bytes")
         }
-        try buffer.reserve(count, keeping: 0, for: file)
         do {
-            try opened.read(into: buffer.base, count: count, at: 0)
+            try opened.read(count: count, at: 0, appendingTo: &bytes)
         } catch let error as DatabaseReaderError where error.systemError == .ioError {
             try readSectors(of: opened)
         }
     }
 
     /// Fills each bad sector with bytes that fail every checksum. Zeros would pass for the unwritten end of a log.
-    private func readSectors(of file: ReadOnlyFile) throws {
+    private mutating func readSectors(of file: ReadOnlyFile) throws {
+        let count = file.status.size
         for offset in stride(from: 0, to: count, by: Self.sectorSize) {
             let size = min(Self.sectorSize, count - offset)
             do {
-                try file.read(into: buffer.base + offset, count: size, at: offset)
+                try file.read(count: size, at: offset, appendingTo: &bytes)
             } catch let error as DatabaseReaderError where error.systemError == .ioError {
-                (buffer.base + offset).update(repeating: 0xFF, count: size)
+                let filler = [UInt8](repeating: 0xFF, count: size)
+                try bytes.append(filler.span, for: file.displayName)
             }
         }
     }

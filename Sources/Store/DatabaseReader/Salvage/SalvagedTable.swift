@@ -10,7 +10,7 @@ final class SalvagedTable {
         file = try table.open()
         do {
             let reader = try TableReader(table, verifyChecksums: true)
-            let index = TableIndexCursor()
+            var index = TableIndexCursor()
             try index.attach(reader)
             try index.seekToFirst()
             while let block = index.handle {
@@ -62,11 +62,9 @@ final class SalvagedTable {
 }
 
 /// Walks the readable entries of a table once, from the first to the last.
-final class SalvagedTableCursor: InternalCursor {
+final class SalvagedTableCursor: EntrySource {
     private let table: SalvagedTable
-    private let stored = ByteBuffer()
     private let scratch = BlockScratch()
-    private let data: BlockCursor
     private var position = 0
     private let onLoss: (LostPart) -> Void
     /// The last readable key, and the parts after it that are reported once the next key is known.
@@ -76,59 +74,49 @@ final class SalvagedTableCursor: InternalCursor {
     init(_ table: SalvagedTable, onLoss: @escaping (LostPart) -> Void) {
         self.table = table
         self.onLoss = onLoss
-        let storage = CurrentEntry.makeStorage()
-        data = BlockCursor(storage: storage)
-        super.init(storage: storage)
     }
 
-    override var location: (file: String, offset: Int?) { (table.file.displayName, data.blockOffset) }
-
-    override func seekToFirst() {
+    override func seekToFirst(_ entry: inout BlockCursor) {
         position = 0
         lastKey = nil
-        isValid = false
-        loadBlocks()
+        entry.detach()
+        loadBlocks(&entry)
     }
 
-    override func next() {
-        if isValid { lastKey = Array(key.userBytes) }
-        attempt { try data.next() }
-        if !isValid { loadBlocks() }
+    override func next(_ entry: inout BlockCursor) {
+        if entry.isValid { lastKey = Array(copying: entry.userKey) }
+        attempt(&entry) { try $0.next() }
+        if !entry.isValid { loadBlocks(&entry) }
     }
 
     /// Goes on to the first entry of the following blocks that have one.
-    private func loadBlocks() {
-        while !isValid, position < table.blocks.count {
+    private func loadBlocks(_ entry: inout BlockCursor) {
+        while !entry.isValid, position < table.blocks.count {
             let block = table.blocks[position]
             position += 1
-            attempt {
-                let count = block.size + BlockHandle.trailerSize
-                try stored.reserve(count, keeping: 0, for: table.file.displayName)
-                try table.file.read(into: stored.base, count: count, at: block.offset)
-                let contents = try table.decoder.decode(
-                    UnsafePointer(stored.base), block, scratch: scratch, isData: true)
-                try data.attach(
+            attempt(&entry) { entry in
+                entry.detach()
+                let contents = try table.decoder.read(block, from: table.file, scratch: scratch, isData: true)
+                try entry.attach(
                     contents, file: table.file.displayName, blockOffset: block.offset,
                     commonSequence: table.commonSequence)
-                try data.seekToFirst()
+                try entry.seekToFirst()
             }
         }
         for var part in lost {
             part.after = lastKey
-            part.before = isValid ? Array(key.userBytes) : nil
+            part.before = entry.isValid ? Array(copying: entry.userKey) : nil
             onLoss(part)
         }
         lost = []
     }
 
-    private func attempt(_ body: () throws -> Void) {
+    private func attempt(_ entry: inout BlockCursor, _ move: (inout BlockCursor) throws -> Void) {
         do {
-            try body()
-        } catch let error as DatabaseReaderError {
-            isValid = false
-            lost.append(LostPart(error))
+            try move(&entry)
         } catch {
-            isValid = false
+            entry.detach()
+            if let error = error as? DatabaseReaderError { lost.append(LostPart(error)) }
         }
     }
 }

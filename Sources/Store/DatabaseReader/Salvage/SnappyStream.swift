@@ -2,20 +2,21 @@
 enum SnappyStream {
     /// Follows the elements until they yield the length that the stream declares.
     /// - Returns: the bytes that were passed, and whether they are a complete stream.
-    static func extent(at start: UnsafePointer<UInt8>, within count: Int) -> (size: Int, isComplete: Bool) {
-        var reader = ByteReader(start, count: count)
+    static func extent(of bytes: Span<UInt8>) -> (size: Int, isComplete: Bool) {
+        let count = bytes.count
+        var reader = ByteReader(bytes)
         guard let declared = reader.varint32() else { return (0, false) }
         let length = Int(declared)
-        var position = count - reader.remaining
+        var position = reader.position
         var produced = 0
         while produced < length, position < count {
-            let tag = Int(start[position])
+            let tag = Int(bytes[position])
             let (kind, bits) = (tag & 3, tag >> 2)
             if kind == 0 {
                 // A literal's length, minus one, is in the tag or in up to four bytes after it.
                 let extra = bits > 59 ? bits - 59 : 0
                 guard extra < count - position else { return (position, false) }
-                let literal = 1 + (extra == 0 ? bits : number(at: start + position + 1, count: extra))
+                let literal = 1 + (extra == 0 ? bits : number(in: bytes, at: position + 1, count: extra))
                 guard literal <= count - position - 1 - extra else { return (position, false) }
                 position += 1 + extra + literal
                 produced += literal
@@ -29,7 +30,7 @@ enum SnappyStream {
         return (position, produced == length && position <= count)
     }
 
-    private static func number(at start: UnsafePointer<UInt8>, count: Int) -> Int {
-        (0..<count).reduce(0) { $0 | Int(start[$1]) << (8 * $1) }
+    private static func number(in bytes: Span<UInt8>, at offset: Int, count: Int) -> Int {
+        (0..<count).reduce(0) { $0 | Int(bytes[offset + $1]) << (8 * $1) }
     }
 }

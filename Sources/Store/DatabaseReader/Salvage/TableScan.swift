@@ -1,5 +1,3 @@
-import CCRC32C
-
 /// Finds the data blocks of a table whose index cannot be read. Blocks are contiguous, and the checksum after
 /// each block identifies its end.
 struct TableScan {
@@ -8,8 +6,7 @@ struct TableScan {
     /// Some index keys carry the maximum sequence number, while no data entry comes near this limit.
     private static let largestSequence: UInt64 = 1 << 48
 
-    private let bytes: UnsafeBufferPointer<UInt8>
-    private let start: UnsafePointer<UInt8>
+    private let bytes: ByteBuffer
     private let decoder: BlockDecoder
     /// The remaining budget of bytes to examine. Corrupt data can look like the start of a block at many
     /// offsets.
@@ -17,14 +14,15 @@ struct TableScan {
     private(set) var blocks: [BlockHandle] = []
     private(set) var lost: [Range<Int>] = []
 
-    init?(_ bytes: UnsafeBufferPointer<UInt8>, _ decoder: BlockDecoder) {
+    init?(_ bytes: ByteBuffer, _ decoder: BlockDecoder) {
         self.init(preparing: bytes, decoder)
         run()
     }
 
-    private init?(preparing bytes: UnsafeBufferPointer<UInt8>, _ decoder: BlockDecoder) {
-        guard let start = bytes.baseAddress else { return nil }
-        (self.bytes, self.start, self.decoder) = (bytes, start, decoder)
+    private init?(preparing bytes: ByteBuffer, _ decoder: BlockDecoder) {
+        guard !bytes.isEmpty else { return nil }
+        self.bytes = bytes
+        self.decoder = decoder
         allowance = max(256 << 20, bytes.count.multipliedReportingOverflow(by: 16).partialValue)
     }
 
@@ -52,7 +50,7 @@ struct TableScan {
     }
 
     /// Whether the table's first block is intact according to this decoder.
-    static func recognizes(_ bytes: UnsafeBufferPointer<UInt8>, _ decoder: BlockDecoder) -> Bool {
+    static func recognizes(_ bytes: ByteBuffer, _ decoder: BlockDecoder) -> Bool {
         var scan = TableScan(preparing: bytes, decoder)
         return scan?.blockSize(at: 0) != nil
     }
@@ -67,16 +65,18 @@ struct TableScan {
         }
         var examined = 0
         defer { allowance -= examined }
-        let block = start + offset
+        let rest = bytes[offset...]
+        let block = rest.span
         var crc = UInt32.max
         var covered = 0
         for size in 4...space {
             examined += 1
             let type = block[size]
             guard type <= 7, type != 0 || endsPlainly(block, size) else { continue }
-            crc = crc32c_extend(crc, block + covered, size - covered)
+            crc = Checksum.extend(crc, with: block.extracting(covered..<size))
             covered = size
-            guard Checksum.mask(~crc32c_extend(crc, block + size, 1)) == loadFixed32(block + size + 1)
+            let withType = Checksum.extend(crc, with: block.extracting(size..<size + 1))
+            guard Checksum.mask(~withType) == block.fixed32(at: size + 1)
             else { continue }
             return size
         }
@@ -85,11 +85,13 @@ struct TableScan {
 
     /// Finds the size of a Snappy block by following its elements.
     private mutating func snappySize(at offset: Int, _ space: Int) -> Int? {
-        let block = start + offset
-        let (size, isComplete) = SnappyStream.extent(at: block, within: space)
+        let rest = bytes[offset...]
+        let block = rest.span
+        let (size, isComplete) = SnappyStream.extent(of: block.extracting(first: space))
         allowance -= size
         guard isComplete, size >= 4, Compression(block[size]) == .snappy,
-            decoder.checksum.compute(block, size + 1, at: offset) == loadFixed32(block + size + 1)
+            decoder.checksum.compute(block.extracting(first: size + 1), at: offset)
+                == block.fixed32(at: size + 1)
         else { return nil }
         return size
     }
@@ -97,30 +99,33 @@ struct TableScan {
     /// Finds a block's size when the checksum cannot be computed incrementally. This follows the entries to
     /// the block's end, so it finds only uncompressed blocks.
     private mutating func plainSize(at offset: Int, _ space: Int) -> Int? {
-        let block = start + offset
+        let rest = bytes[offset...]
+        let block = rest.span
         var position = 0
         defer { allowance -= position }
         while position + 8 <= space {
             if position > 0, let size = endOfRestarts(block, position, space), block[size] == 0,
-                decoder.checksum.compute(block, size + 1, at: offset) == loadFixed32(block + size + 1)
+                decoder.checksum.compute(block.extracting(first: size + 1), at: offset)
+                    == block.fixed32(at: size + 1)
             {
                 return size
             }
-            guard let entry = EntryHeader(block + position, end: block + space), entry.unshared > 0 else {
+            guard let entry = EntryHeader(block.extracting(first: space), at: position), entry.unshared > 0
+            else {
                 return nil
             }
-            position = entry.rest + entry.unshared + entry.valueCount - block
+            position = entry.valueRange.upperBound
         }
         return nil
     }
 
     /// Returns the end of the restart array if one begins at `position`: increasing offsets that start with
     /// 0, followed by their count.
-    private func endOfRestarts(_ block: UnsafePointer<UInt8>, _ position: Int, _ space: Int) -> Int? {
-        guard loadFixed32(block + position) == 0 else { return nil }
+    private func endOfRestarts(_ block: Span<UInt8>, _ position: Int, _ space: Int) -> Int? {
+        guard block.fixed32(at: position) == 0 else { return nil }
         var (last, count) = (UInt32(0), 1)
         while position + count * 4 + 4 <= space {
-            let next = loadFixed32(block + position + count * 4)
+            let next = block.fixed32(at: position + count * 4)
             if Int(next) == count { return position + count * 4 + 4 }
             guard next > last, next < position else { return nil }
             (last, count) = (next, count + 1)
@@ -129,29 +134,29 @@ struct TableScan {
     }
 
     /// Whether an uncompressed block can end here, that is, with a restart array whose first offset is 0.
-    private func endsPlainly(_ block: UnsafePointer<UInt8>, _ size: Int) -> Bool {
-        let count = Int(loadFixed32(block + size - 4))
+    private func endsPlainly(_ block: Span<UInt8>, _ size: Int) -> Bool {
+        let count = Int(block.fixed32(at: size - 4))
         guard count > 0, count <= (size - 4) / 4 else { return false }
-        return loadFixed32(block + size - 4 - count * 4) == 0
+        return block.fixed32(at: size - 4 - count * 4) == 0
     }
 
     /// Whether an uncompressed block can begin here: with an entry that shares nothing with the one before.
     private func beginsPlainly(at offset: Int) -> Bool {
-        guard start[offset] == 0,
-            let header = EntryHeader(start + offset, end: start + bytes.count), header.unshared > 8
+        guard bytes[offset] == 0,
+            let header = EntryHeader(bytes.span, at: offset), header.unshared > 8
         else { return false }
-        return Self.isOfData(InternalKeyView(encoded: header.rest, count: header.unshared))
+        return Self.isOfData(InternalKeyView(encoded: bytes.span.extracting(header.keyRange)))
     }
 
     /// Whether a Snappy-compressed block can begin here. Such a block starts with its size and a literal,
     /// because there is no earlier data to copy yet.
     private func beginsCompressed(at offset: Int) -> Bool {
-        var reader = ByteReader(start + offset, count: bytes.count - offset)
+        var reader = ByteReader(bytes.span, from: offset)
         guard let size = reader.varint32(), size > 16, let tag = reader.byte(), tag & 3 == 0 else {
             return false
         }
         // The literal's length, minus one, is in the tag or in up to four bytes after it.
-        if tag >> 2 > 59, reader.bytes(Int(tag >> 2) - 59) == nil { return false }
+        if tag >> 2 > 59, reader.skip(Int(tag >> 2) - 59) == nil { return false }
         guard reader.byte() == 0, let key = reader.varint32(), key > 8, key < size, reader.varint32() != nil,
             let first = reader.byte()
         else { return false }
@@ -163,18 +168,22 @@ struct TableScan {
     }
 
     private func isData(_ block: BlockHandle) -> Bool {
-        let scratch = BlockScratch()
-        guard
-            let contents = try? decoder.decode(start + block.offset, block, scratch: scratch, isData: true),
-            let form = try? BlockLayout(contents), let first = contents.baseAddress,
-            let header = EntryHeader(first, end: first + form.entriesEnd), header.shared == 0,
-            header.unshared > 8
+        let stored = bytes[block.offset..<block.end]
+        guard let contents = try? decoder.decode(stored, block, scratch: BlockScratch(), isData: true),
+            let form = try? BlockLayout(contents.span)
         else { return false }
-        let key = InternalKeyView(encoded: header.rest, count: header.unshared)
+        let entries = contents.span.extracting(first: form.entriesEnd)
+        guard let header = EntryHeader(entries, at: 0), header.shared == 0, header.unshared > 8 else {
+            return false
+        }
+        guard Self.isOfData(InternalKeyView(encoded: entries.extracting(header.keyRange))) else {
+            return false
+        }
         // An index block is recognized by its first entry, which points to the first data block.
-        var value = ByteReader(header.rest + header.unshared, count: header.valueCount)
+        var value = ByteReader(entries.extracting(header.valueRange))
         let handle = BlockHandle(&value, limit: bytes.count)
-        let isIndex = handle?.offset == 0 && handle?.size == blocks.first?.size && value.remaining == 0
-        return withExtendedLifetime(scratch) { Self.isOfData(key) && !isIndex }
+        let isFullyRead = value.remaining == 0
+        let isIndex = handle?.offset == 0 && handle?.size == blocks.first?.size && isFullyRead
+        return !isIndex
     }
 }
