@@ -333,8 +333,8 @@ let package = Package(
                 "BuildIdentity", "ByteText", "CLinux", "CephCluster", "CephCommands", "CephCommon",
                 "CephEncoding", "CephMessages", "ClusterArchive", "ClusterClient", "ClusterDoctor",
                 "ClusterPlan", "ClusterReaders", "ClusterWatch", "Messenger", "Monitor", "MonitorDaemon",
-                "MonitorServices", "MonitorStore", "StoreHistory", "SystemSupport", "WebPort", argumentParser,
-                nio, nioPosix, system,
+                "MonitorServices", "MonitorStore", "StoreContents", "StoreHistory", "SystemSupport",
+                "WebPort", argumentParser, nio, nioPosix, system,
             ], path: "Sources/Programs/monctl"),
         .executableTarget(
             name: "monsim",

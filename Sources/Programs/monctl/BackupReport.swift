@@ -1,7 +1,9 @@
 import ByteText
+import CephCluster
 import CephCommon
 import CephEncoding
 import ClusterArchive
+import StoreContents
 
 /// The result of a successful `monctl backup`.
 struct BackupReport {

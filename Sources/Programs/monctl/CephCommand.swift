@@ -1,4 +1,5 @@
 import ArgumentParser
+import CephCommands
 
 /// The default subcommand: any monitor or manager command, written as for `ceph`.
 struct CephCommand: AsyncParsableCommand {

@@ -1,6 +1,8 @@
 import ArgumentParser
 import CephCluster
 import CephCommands
+import CephCommon
+import CephEncoding
 
 /// The completions for the last word of a command line. The scripts of ``Completion`` get them with `monctl complete WORDS…`.
 struct CompletionWords {

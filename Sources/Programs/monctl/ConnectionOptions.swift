@@ -1,4 +1,5 @@
 import ArgumentParser
+import CephEncoding
 import ClusterClient
 import Messenger
 import SystemSupport

@@ -7,6 +7,7 @@ import ClusterWatch
 import FoundationEssentials
 import Messenger
 import MonitorStore
+import NIOCore
 import NIOPosix
 import SystemSupport
 import WebPort

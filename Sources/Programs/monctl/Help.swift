@@ -1,6 +1,8 @@
 import ArgumentParser
 import CephCluster
 import CephCommands
+import CephCommon
+import CephEncoding
 import Monitor
 import SystemSupport
 

@@ -1,6 +1,7 @@
 import ArgumentParser
 import ClusterClient
 import Monitor
+import MonitorServices
 import StoreHistory
 import SystemSupport
 

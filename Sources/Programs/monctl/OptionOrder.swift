@@ -1,4 +1,5 @@
 import ArgumentParser
+import ByteText
 import CephCluster
 
 /// Moves the global options to the front of a command line.

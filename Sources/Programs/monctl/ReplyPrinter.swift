@@ -1,4 +1,5 @@
 import ArgumentParser
+import ByteText
 import CephCommands
 import Glibc
 import Messenger
