@@ -377,8 +377,9 @@ let package = Package(
         .target(
             name: "TestClusters",
             dependencies: [
-                "CephCluster", "CephCommands", "CephEncoding", "CephMessages", "CephPlacement", "Consensus",
-                "ConsensusTypes", "MonitorServices", "MonitorStore", "TestSupport", nio,
+                "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages", "CephPlacement",
+                "Consensus", "ConsensusTypes", "MonitorServices", "MonitorStore", "StoreModel", "TestSupport",
+                nio,
             ], path: "Tests/Support/TestClusters"),
         .target(
             name: "MonitorHarness",
@@ -417,7 +418,7 @@ let package = Package(
             name: "MonitorStoreTests",
             dependencies: [
                 "CephCommon", "CephEncoding", "CephPlacement", "CephTypes", "DatabaseReader", "MonitorStore",
-                "SeededRandom", "SystemSupport", "TestSupport", nio,
+                "SeededRandom", "StoreModel", "SystemSupport", "TestSupport", nio, system,
             ], path: "Tests/Unit/MonitorStoreTests"),
         .testTarget(
             name: "ClusterFoundingTests", dependencies: ["CephCluster", "CephEncoding", "ClusterFounding"],
@@ -426,56 +427,58 @@ let package = Package(
             name: "StoreCheckTests",
             dependencies: [
                 "CephCluster", "CephCommon", "CephEncoding", "DamagedStores", "MonitorStore", "SeededRandom",
-                "StoreContents", "TestSupport", nio,
+                "StoreCheck", "StoreContents", "TestSupport", nio,
             ], path: "Tests/Unit/StoreCheckTests"),
         .testTarget(
             name: "StoreHistoryTests",
             dependencies: [
-                "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "MonitorStore", "SeededRandom",
-                "StoreBlame", "StoreContents", "StoreHistory", "TestSupport", nio,
+                "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "DamagedStores", "MonitorStore",
+                "SeededRandom", "StoreBlame", "StoreContents", "StoreHistory", "TestSupport", nio,
             ], path: "Tests/Unit/StoreHistoryTests"),
         .testTarget(
             name: "StoreUndeleteTests",
             dependencies: [
-                "CephCluster", "CephEncoding", "CephPlacement", "MonitorStore", "StoreContents",
-                "StoreUndelete", "TestSupport", nio,
+                "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "DamagedStores", "MonitorStore",
+                "StoreContents", "StoreUndelete", "TestSupport", nio,
             ], path: "Tests/Unit/StoreUndeleteTests"),
         .testTarget(
             name: "StoreGrowthTests",
             dependencies: [
-                "CephCluster", "CephEncoding", "CephMessages", "CephPlacement", "Consensus", "Monitor",
-                "MonitorHarness", "MonitorServices", "MonitorStore", "StoreGrowth", "TestClusters", nio,
+                "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages", "CephPlacement",
+                "Consensus", "ConsensusTypes", "Monitor", "MonitorHarness", "MonitorServices", "MonitorStore",
+                "StoreGrowth", "TestClusters", "ToolAdvice", nio,
             ], path: "Tests/Unit/StoreGrowthTests"),
         .testTarget(
-            name: "MonbenchTests", dependencies: ["MonitorStore", "TestSupport", "monbench"],
+            name: "MonbenchTests",
+            dependencies: ["MonitorDaemon", "MonitorStore", "TestSupport", "monbench", nio],
             path: "Tests/Integration/MonbenchTests"),
         .testTarget(
             name: "ClusterRecoveryTests",
             dependencies: [
-                "CLevelDB", "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding",
-                "CephMessages", "CephPlacement", "ClusterRecovery", "Consensus", "ConsensusTypes",
-                "DamagedStores", "Monitor", "MonitorHarness", "MonitorServices", "MonitorStore",
-                "SeededRandom", "StoreCheck", "StoreContents", "StoreEditing", "StoreUndelete",
-                "TestClusters", "TestSupport", "ToolAdvice", nio,
+                "ByteText", "CLevelDB", "CephAuth", "CephCluster", "CephCommands", "CephCommon",
+                "CephEncoding", "CephMessages", "CephPlacement", "ClusterRecovery", "Consensus",
+                "ConsensusTypes", "DamagedStores", "Monitor", "MonitorHarness", "MonitorServices",
+                "MonitorStore", "SeededRandom", "StoreCheck", "StoreContents", "StoreEditing",
+                "StoreUndelete", "TestClusters", "TestSupport", "ToolAdvice", nio,
             ], path: "Tests/Unit/ClusterRecoveryTests"),
         .testTarget(
             name: "ClusterArchiveTests",
             dependencies: [
-                "CephEncoding", "CephTypes", "ClusterArchive", "MonitorStore", "SeededRandom", "TestSupport",
-                nio,
+                "CephEncoding", "CephTypes", "ClusterArchive", "MonitorStore", "SeededRandom", "StoreCheck",
+                "StoreContents", "TestSupport", nio,
             ], path: "Tests/Unit/ClusterArchiveTests"),
         .testTarget(
             name: "LevelDBWriterTests",
             dependencies: [
-                "monstore-tool", "LevelDBWriter", "DatabaseReader", "MonitorStore", "CLevelDB",
-                "SeededRandom", "SystemSupport", "TestSupport",
+                "CLevelDB", "DatabaseReader", "LevelDBWriter", "MonitorStore", "SeededRandom",
+                "SystemSupport", "TestSupport", "monstore-tool", system,
             ], path: "Tests/Unit/LevelDBWriterTests"),
         .testTarget(
             name: "MonstoreToolTests",
             dependencies: [
-                "CRocksDB", "CephCluster", "CephEncoding", "CephPlacement", "ClusterArchive", "DamagedStores",
-                "DatabaseReader", "MonitorStore", "SeededRandom", "SystemSupport", "TestSupport",
-                "ToolAdvice", "monctl", "monstore-tool", argumentParser, nio,
+                "CRocksDB", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "ClusterArchive",
+                "DamagedStores", "DatabaseReader", "MonitorStore", "SeededRandom", "SystemSupport",
+                "TestSupport", "ToolAdvice", "monctl", "monstore-tool", argumentParser, nio,
             ], path: "Tests/Integration/MonstoreToolTests"),
         .testTarget(
             name: "CephMessagesTests",
@@ -492,14 +495,14 @@ let package = Package(
             name: "ConsensusTests",
             dependencies: [
                 "CephCluster", "CephCommon", "CephEncoding", "CephMessages", "Consensus", "ConsensusTypes",
-                "StoreModel", nio,
+                "StoreModel", nio, system,
             ], path: "Tests/Unit/ConsensusTests"),
         .testTarget(
             name: "MonitorServicesTests",
             dependencies: [
-                "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages", "CephPlacement",
-                "Consensus", "ConsensusTypes", "MonitorServices", "MonitorStore", "SeededRandom",
-                "TestClusters", "TestSupport", nio,
+                "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
+                "CephPlacement", "Consensus", "ConsensusTypes", "MonitorServices", "MonitorStore",
+                "SeededRandom", "TestClusters", "TestSupport", nio,
             ], path: "Tests/Unit/MonitorServicesTests"),
         .testTarget(
             name: "MonitorTests",
@@ -507,15 +510,14 @@ let package = Package(
                 "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephMessages",
                 "CephPlacement", "CephTypes", "ClusterRecovery", "Consensus", "ConsensusTypes", "Monitor",
                 "MonitorHarness", "MonitorServices", "MonitorStore", "SeededRandom", "StoreBlame",
-                "StoreCheck", "StoreHistory", "TestClusters", "TestSupport", nio,
+                "StoreCheck", "StoreHistory", "StoreModel", "TestClusters", "TestSupport", nio,
             ], path: "Tests/Unit/MonitorTests"),
         .testTarget(
             name: "MonitorSimulationTests",
             dependencies: [
-                "CephCommon", "CephMessages", "Consensus", "Monitor", "MonitorSimulation", "MonitorStore",
-                "TestSupport", nio,
-            ],
-            path: "Tests/Simulation/MonitorSimulationTests",
+                "CephCommon", "CephEncoding", "CephMessages", "Consensus", "ConsensusTypes", "Monitor",
+                "MonitorSimulation", "MonitorStore", "TestSupport", nio,
+            ], path: "Tests/Simulation/MonitorSimulationTests",
             exclude: ["Scripts"]),
         .testTarget(
             name: "MessengerTests",
@@ -526,29 +528,31 @@ let package = Package(
         .testTarget(
             name: "MonitorDaemonTests",
             dependencies: [
-                "CCompression", "CephCluster", "CephCommands", "CephEncoding", "CephInstallation",
-                "CephMessages", "Consensus", "ConsensusTypes", "DatabaseReader", "Messenger", "Monitor",
-                "MonitorDaemon", "MonitorServices", "MonitorStore", "StoreCheck", "SystemSupport",
-                "TestSupport", "WebPort", nio, nioConcurrency, nioEmbedded, nioPosix,
+                "CCompression", "CephCluster", "CephCommands", "CephCommon", "CephEncoding",
+                "CephInstallation", "CephMessages", "Consensus", "ConsensusTypes", "DatabaseReader",
+                "Messenger", "Monitor", "MonitorDaemon", "MonitorServices", "MonitorStore", "StoreCheck",
+                "SystemSupport", "TestSupport", "WebPort", nio, nioConcurrency, nioEmbedded, nioPosix,
             ], path: "Tests/Unit/MonitorDaemonTests"),
         .testTarget(
             name: "ClusterWatchTests",
             dependencies: [
                 "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "ClusterArchive", "ClusterWatch",
-                "Monitor", "MonitorHarness", "MonitorStore", "StatusPage", "StoreBlame", "StoreHistory",
-                "TestClusters", "TestSupport", "WebPort", nio, nioConcurrency, nioPosix,
+                "Monitor", "MonitorHarness", "MonitorStore", "StatusPage", "StoreBlame", "StoreContents",
+                "StoreHistory", "TestClusters", "TestSupport", "WebPort", nio, nioConcurrency, nioHTTP1,
+                nioPosix,
             ], path: "Tests/Unit/ClusterWatchTests"),
         .testTarget(
             name: "ClusterPlanTests",
             dependencies: [
-                "CephCluster", "CephCommands", "CephEncoding", "CephPlacement", "ClusterPlan", "Monitor",
-                "MonitorServices", "MonitorStore", "SeededRandom", "StoreContents", "StoreHistory",
-                "StoreUndelete", "TestSupport", nio,
+                "ByteText", "CephCluster", "CephCommands", "CephCommon", "CephEncoding", "CephPlacement",
+                "ClusterPlan", "Monitor", "MonitorServices", "MonitorStore", "SeededRandom", "StoreContents",
+                "StoreHistory", "StoreUndelete", "TestSupport", nio,
             ], path: "Tests/Unit/ClusterPlanTests"),
         .testTarget(
             name: "ClusterDoctorTests",
-            dependencies: ["CephCluster", "CephEncoding", "ClusterDoctor", "Messenger", "TestSupport"],
-            path: "Tests/Unit/ClusterDoctorTests"),
+            dependencies: [
+                "CephCluster", "CephEncoding", "ClusterDoctor", "ConsensusTypes", "Messenger", "TestSupport",
+            ], path: "Tests/Unit/ClusterDoctorTests"),
         .testTarget(
             name: "ClusterClientTests",
             dependencies: ["CephCluster", "CephCommands", "CephEncoding", "CephPlacement", "ClusterClient"],
@@ -566,11 +570,11 @@ let package = Package(
         .testTarget(
             name: "InteropTests",
             dependencies: [
-                "BuildIdentity", "CephAuth", "CephCluster", "CephEncoding", "CephMessages", "CephPlacement",
-                "ClusterArchive",
-                "Consensus", "DamagedStores", "Messenger", "Monitor", "MonitorHarness", "MonitorServices",
-                "MonitorStore", "SeededRandom", "TestSupport", "monbench", "monctl", "monsim",
-                "monstore-tool", "swift-ceph-mon", nio, nioConcurrency, nioPosix,
+                "BuildIdentity", "CephAuth", "CephCluster", "CephCommands", "CephCommon", "CephEncoding",
+                "CephMessages", "CephPlacement", "ClusterArchive", "Consensus", "DamagedStores",
+                "DatabaseReader", "Messenger", "Monitor", "MonitorHarness", "MonitorServices", "MonitorStore",
+                "SeededRandom", "TestSupport", "monbench", "monctl", "monsim", "monstore-tool",
+                "swift-ceph-mon", argumentParser, nio, nioConcurrency, nioPosix,
             ], path: "Tests/Integration/InteropTests"),
     ],
     swiftLanguageModes: [.v6],

@@ -1,5 +1,7 @@
 import Foundation
+import MonitorDaemon
 import MonitorStore
+import NIOCore
 import TestSupport
 import Testing
 

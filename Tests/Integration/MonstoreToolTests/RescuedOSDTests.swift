@@ -1,6 +1,8 @@
+import CephCommon
 import CephEncoding
 import CephPlacement
 import Foundation
+import NIOCore
 import TestSupport
 import Testing
 

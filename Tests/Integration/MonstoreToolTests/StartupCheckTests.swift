@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import Foundation
 import MonitorStore

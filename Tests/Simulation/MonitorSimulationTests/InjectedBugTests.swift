@@ -1,4 +1,5 @@
 import Consensus
+import ConsensusTypes
 import Foundation
 import Monitor
 import TestSupport

@@ -1,4 +1,6 @@
+import Consensus
 import Foundation
+import Monitor
 import Synchronization
 import Testing
 

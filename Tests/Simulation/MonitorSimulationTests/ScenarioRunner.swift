@@ -1,5 +1,8 @@
 import CephCommon
+import CephEncoding
 import CephMessages
+import Consensus
+import ConsensusTypes
 import Monitor
 import MonitorStore
 import NIOCore

@@ -1,3 +1,4 @@
+import CephEncoding
 import Monitor
 import MonitorSimulation
 import TestSupport

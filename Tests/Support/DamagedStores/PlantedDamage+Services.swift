@@ -1,8 +1,10 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephPlacement
 import MonitorStore
 import NIOCore
+import StoreCheck
 
 extension PlantedDamage {
     static func services(_ store: SmallStore) -> [PlantedDamage] {

@@ -5,6 +5,7 @@ import CephMessages
 import Consensus
 import ConsensusTypes
 import Monitor
+import MonitorServices
 import TestClusters
 
 extension SteppedEnvironment: Environment {

@@ -2,6 +2,7 @@ import CephCluster
 import CephCommands
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import Foundation
 import MonitorServices
 import MonitorStore

@@ -1,7 +1,9 @@
 import CephCluster
 import CephCommands
+import CephCommon
 import CephEncoding
 import CephPlacement
+import ConsensusTypes
 import Foundation
 import MonitorServices
 import MonitorStore

@@ -6,6 +6,7 @@ import Consensus
 import ConsensusTypes
 import MonitorServices
 import NIOCore
+import StoreModel
 import Testing
 
 /// A monitor, or a stand-in for one, whose services run in a ``SteppedEnvironment``.

@@ -2,6 +2,7 @@ import CephAuth
 import CephCluster
 import CephEncoding
 import NIOCore
+import Synchronization
 import Testing
 
 /// Tests authorizers between monitors, and from clients to services.

@@ -2,6 +2,7 @@ import CephAuth
 import CephCluster
 import CephEncoding
 import NIOCore
+import Synchronization
 import Testing
 
 /// Tests clusters with keys of both ciphers.

@@ -3,6 +3,7 @@ import CephCluster
 import CephEncoding
 import NIOCore
 import SeededRandom
+import Synchronization
 import Testing
 
 struct KeyServerTests {

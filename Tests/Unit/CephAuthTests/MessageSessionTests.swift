@@ -2,6 +2,7 @@ import CephAuth
 import CephCluster
 import CephEncoding
 import NIOCore
+import Synchronization
 import Testing
 
 /// Tests exchanges in `MAuth` messages: authentication over msgr v1, and renewals over both protocols.

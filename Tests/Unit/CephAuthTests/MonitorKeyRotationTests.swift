@@ -1,6 +1,7 @@
 import CephAuth
 import CephCluster
 import CephEncoding
+import Synchronization
 import Testing
 
 /// Connections between monitors after `auth rotate mon.`.

@@ -1,7 +1,10 @@
 import CephEncoding
 import Foundation
 import MonitorStore
+import NIOCore
 import SeededRandom
+import StoreCheck
+import StoreContents
 import TestSupport
 import Testing
 

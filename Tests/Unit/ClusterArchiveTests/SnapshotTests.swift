@@ -2,6 +2,7 @@ import CephEncoding
 import Foundation
 import MonitorStore
 import SeededRandom
+import StoreCheck
 import TestSupport
 import Testing
 

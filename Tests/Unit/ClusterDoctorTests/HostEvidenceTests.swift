@@ -1,4 +1,6 @@
 import CephCluster
+import CephEncoding
+import ConsensusTypes
 import Foundation
 import TestSupport
 import Testing

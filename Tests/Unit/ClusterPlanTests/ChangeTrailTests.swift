@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommands
 import CephEncoding
+import CephPlacement
 import Monitor
 import MonitorStore
 import NIOCore

@@ -1,6 +1,9 @@
+import CephCluster
 import CephCommands
 import CephEncoding
+import CephPlacement
 import Monitor
+import MonitorServices
 import MonitorStore
 import NIOCore
 import Synchronization

@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import CephPlacement
 import Testing
 
 @testable import ClusterPlan

@@ -1,4 +1,6 @@
 import CephCluster
+import CephCommands
+import CephCommon
 import CephEncoding
 import CephPlacement
 import Foundation

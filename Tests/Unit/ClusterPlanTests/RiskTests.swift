@@ -1,8 +1,10 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephPlacement
 import Monitor
 import MonitorServices
+import StoreHistory
 import Testing
 
 @testable import ClusterPlan

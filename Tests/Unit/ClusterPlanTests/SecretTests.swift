@@ -1,3 +1,5 @@
+import ByteText
+import CephCommon
 import Foundation
 import SeededRandom
 import TestSupport

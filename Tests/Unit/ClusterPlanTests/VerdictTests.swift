@@ -1,8 +1,10 @@
 import CephCluster
 import CephCommands
+import CephCommon
 import CephEncoding
 import CephPlacement
 import Monitor
+import MonitorServices
 import MonitorStore
 import NIOCore
 import TestSupport

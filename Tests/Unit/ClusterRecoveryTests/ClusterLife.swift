@@ -10,6 +10,7 @@ import Monitor
 import MonitorHarness
 import MonitorServices
 import MonitorStore
+import NIOCore
 import SeededRandom
 import StoreEditing
 import TestClusters

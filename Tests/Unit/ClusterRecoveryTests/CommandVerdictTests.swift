@@ -1,4 +1,5 @@
 import CephCommon
+import CephEncoding
 import Foundation
 import MonitorStore
 import SeededRandom

@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import CephPlacement
 import DamagedStores
 import MonitorStore
 import Testing

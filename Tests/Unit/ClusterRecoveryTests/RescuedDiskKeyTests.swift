@@ -1,7 +1,10 @@
 import CephCluster
+import CephEncoding
+import CephPlacement
 import ClusterRecovery
 import DamagedStores
 import MonitorStore
+import NIOCore
 import StoreCheck
 import Testing
 

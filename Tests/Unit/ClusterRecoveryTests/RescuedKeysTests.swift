@@ -1,6 +1,8 @@
 import CephAuth
 import CephCluster
+import CephCommon
 import CephEncoding
+import CephPlacement
 import DamagedStores
 import MonitorStore
 import Testing

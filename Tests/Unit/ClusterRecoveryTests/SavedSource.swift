@@ -1,8 +1,10 @@
+import ByteText
 import CLevelDB
 import CephCommon
 import Foundation
 import MonitorHarness
 import MonitorStore
+import NIOCore
 import TestSupport
 import Testing
 

@@ -3,6 +3,7 @@ import CephCommon
 import CephEncoding
 import CephPlacement
 import MonitorStore
+import NIOCore
 import TestSupport
 import Testing
 

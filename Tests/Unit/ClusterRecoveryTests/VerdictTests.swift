@@ -1,8 +1,13 @@
+import ByteText
+import CephCluster
 import CephCommon
+import CephEncoding
+import CephPlacement
 import Foundation
 import Monitor
 import MonitorHarness
 import MonitorStore
+import NIOCore
 import TestSupport
 import Testing
 

@@ -3,6 +3,7 @@ import CephPlacement
 import DamagedStores
 import Foundation
 import MonitorStore
+import NIOCore
 import SeededRandom
 import TestSupport
 import Testing

@@ -4,6 +4,7 @@ import Foundation
 import MonitorStore
 import NIOConcurrencyHelpers
 import StatusPage
+import TestClusters
 import Testing
 
 @testable import ClusterWatch

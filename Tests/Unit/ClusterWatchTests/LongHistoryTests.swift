@@ -2,6 +2,7 @@ import CephEncoding
 import ClusterArchive
 import Foundation
 import StoreHistory
+import TestClusters
 import Testing
 
 /// The history of an archive with several segments.

@@ -3,6 +3,7 @@ import CephEncoding
 import ClusterArchive
 import Foundation
 import StatusPage
+import TestClusters
 import TestSupport
 import Testing
 

@@ -1,10 +1,15 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import ClusterArchive
 import Foundation
+import NIOCore
+import NIOHTTP1
 import NIOPosix
 import StatusPage
+import StoreContents
 import StoreHistory
+import TestClusters
 import TestSupport
 import Testing
 import WebPort

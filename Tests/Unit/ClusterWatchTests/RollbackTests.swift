@@ -4,6 +4,7 @@ import MonitorStore
 import NIOCore
 import StoreBlame
 import StoreHistory
+import TestClusters
 import TestSupport
 import Testing
 

@@ -1,6 +1,7 @@
 import CephCommon
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import Testing
 
 @testable import Consensus

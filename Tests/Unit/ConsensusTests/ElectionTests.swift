@@ -1,3 +1,5 @@
+import CephCluster
+import CephEncoding
 import Testing
 
 @testable import Consensus

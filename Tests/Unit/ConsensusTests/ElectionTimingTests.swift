@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import StoreModel
 import Testing
 

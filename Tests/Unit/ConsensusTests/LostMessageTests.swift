@@ -2,6 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import NIOCore
 import StoreModel
 import Testing

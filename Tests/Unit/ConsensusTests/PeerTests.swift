@@ -1,4 +1,6 @@
+import CephEncoding
 import CephMessages
+import ConsensusTypes
 import Testing
 
 @testable import Consensus

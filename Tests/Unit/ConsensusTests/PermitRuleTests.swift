@@ -1,5 +1,7 @@
 import CephCluster
+import CephEncoding
 import CephMessages
+import ConsensusTypes
 import Testing
 
 @testable import Consensus

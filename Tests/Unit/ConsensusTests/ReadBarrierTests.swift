@@ -1,3 +1,4 @@
+import ConsensusTypes
 import Testing
 
 @testable import Consensus

@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommon
 import CephMessages
+import ConsensusTypes
 import Testing
 
 @testable import Consensus

@@ -1,5 +1,6 @@
 import CephMessages
 import StoreModel
+import SystemPackage
 import Testing
 
 @testable import Consensus

@@ -1,5 +1,6 @@
 import CephCommon
 import CephEncoding
+import ConsensusTypes
 import Testing
 
 @testable import Consensus

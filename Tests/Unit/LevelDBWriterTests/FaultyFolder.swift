@@ -1,5 +1,6 @@
 import Foundation
 import Synchronization
+import SystemPackage
 import SystemSupport
 
 @testable import LevelDBWriter

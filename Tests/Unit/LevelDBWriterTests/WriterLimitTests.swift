@@ -1,5 +1,6 @@
 import DatabaseReader
 import Foundation
+import SystemPackage
 import SystemSupport
 import TestSupport
 import Testing

@@ -1,3 +1,4 @@
+import CephAuth
 import CephEncoding
 import CephMessages
 import NIOConcurrencyHelpers

@@ -1,5 +1,6 @@
 import CephAuth
 import CephCluster
+import CephEncoding
 import Foundation
 import TestSupport
 import Testing

@@ -1,6 +1,7 @@
 import CephAuth
 import CephCluster
 import CephEncoding
+import NIOConcurrencyHelpers
 import NIOCore
 import Testing
 

@@ -1,5 +1,6 @@
 import CephAuth
 import CephCommon
+import CephEncoding
 import TestSupport
 import Testing
 

@@ -1,5 +1,7 @@
+import CephAuth
 import CephEncoding
 import CephMessages
+import NIOConcurrencyHelpers
 import NIOCore
 import NIOEmbedded
 import Testing

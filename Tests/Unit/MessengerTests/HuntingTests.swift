@@ -2,6 +2,7 @@ import CephAuth
 import CephCluster
 import CephEncoding
 import CephMessages
+import NIOConcurrencyHelpers
 import NIOCore
 import NIOEmbedded
 import Testing

@@ -1,6 +1,8 @@
+import CephAuth
 import CephCommon
 import CephEncoding
 import CephMessages
+import NIOConcurrencyHelpers
 import NIOCore
 import TestSupport
 import Testing

@@ -1,4 +1,7 @@
+import CephAuth
+import CephEncoding
 import CephMessages
+import NIOConcurrencyHelpers
 import NIOCore
 import TestSupport
 import Testing

@@ -3,6 +3,7 @@ import CephCluster
 import CephEncoding
 import CephMessages
 import Glibc
+import NIOConcurrencyHelpers
 import NIOCore
 import NIOPosix
 import TestSupport

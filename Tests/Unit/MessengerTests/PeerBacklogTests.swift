@@ -1,5 +1,6 @@
 import CephEncoding
 import CephMessages
+import NIOConcurrencyHelpers
 import NIOCore
 import TestSupport
 import Testing

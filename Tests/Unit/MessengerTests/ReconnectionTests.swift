@@ -1,5 +1,8 @@
+import CephAuth
 import CephEncoding
+import NIOConcurrencyHelpers
 import NIOCore
+import NIOEmbedded
 import Testing
 
 @testable import Messenger

@@ -1,4 +1,5 @@
 import CephEncoding
+import NIOConcurrencyHelpers
 import NIOCore
 import NIOEmbedded
 import Testing

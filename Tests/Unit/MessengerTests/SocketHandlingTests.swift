@@ -1,6 +1,10 @@
+import CephAuth
+import CephCommon
 import CephEncoding
 import CephMessages
+import NIOConcurrencyHelpers
 import NIOCore
+import NIOEmbedded
 import Testing
 
 @testable import Messenger

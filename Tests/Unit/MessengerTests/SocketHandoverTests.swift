@@ -1,7 +1,11 @@
+import CephAuth
 import CephCommon
 import CephEncoding
 import Glibc
+import NIOConcurrencyHelpers
 import NIOCore
+import NIOEmbedded
+import NIOPosix
 import TestSupport
 import Testing
 

@@ -1,8 +1,11 @@
+import CNIOLinux
 import CephAuth
 import CephCluster
 import CephCommon
 import CephEncoding
+import CephMessages
 import Glibc
+import NIOConcurrencyHelpers
 import NIOCore
 import NIOPosix
 import TestSupport

@@ -1,3 +1,4 @@
+import CephCluster
 import Foundation
 import TestSupport
 import Testing

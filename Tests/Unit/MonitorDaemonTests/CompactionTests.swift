@@ -2,6 +2,7 @@ import CephCluster
 import CephEncoding
 import Consensus
 import ConsensusTypes
+import DatabaseReader
 import Foundation
 import Monitor
 import MonitorStore

@@ -1,6 +1,7 @@
 import CCompression
 import CephCluster
 import CephEncoding
+import ConsensusTypes
 import Foundation
 import Glibc
 import Monitor

@@ -1,6 +1,8 @@
 import CephCluster
 import CephEncoding
+import ConsensusTypes
 import Foundation
+import Messenger
 import Monitor
 import MonitorServices
 import MonitorStore

@@ -1,6 +1,7 @@
 import CephCluster
 import Foundation
 import MonitorStore
+import NIOCore
 import TestSupport
 import Testing
 

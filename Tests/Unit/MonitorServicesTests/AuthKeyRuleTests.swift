@@ -1,3 +1,4 @@
+import CephAuth
 import CephCluster
 import CephCommon
 import CephEncoding

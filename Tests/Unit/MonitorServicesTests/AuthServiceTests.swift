@@ -1,8 +1,12 @@
+import CephAuth
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import MonitorStore
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,3 +1,5 @@
+import CephCluster
+import TestClusters
 import Testing
 
 @testable import CephCommands

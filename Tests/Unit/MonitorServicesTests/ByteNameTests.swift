@@ -1,8 +1,10 @@
 import CephCluster
 import CephEncoding
+import ConsensusTypes
 import MonitorStore
 import NIOCore
 import SeededRandom
+import TestClusters
 import TestSupport
 import Testing
 

@@ -1,5 +1,7 @@
 import CephCluster
+import CephCommon
 import CephEncoding
+import TestClusters
 import Testing
 
 @testable import CephCommands

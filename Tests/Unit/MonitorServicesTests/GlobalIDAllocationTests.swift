@@ -2,6 +2,7 @@ import CephCluster
 import CephEncoding
 import CephMessages
 import Consensus
+import ConsensusTypes
 import TestClusters
 import Testing
 

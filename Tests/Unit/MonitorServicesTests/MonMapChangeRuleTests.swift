@@ -3,6 +3,7 @@ import CephCommon
 import CephEncoding
 import CephMessages
 import Consensus
+import ConsensusTypes
 import MonitorStore
 import TestClusters
 import Testing

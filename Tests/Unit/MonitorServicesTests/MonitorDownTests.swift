@@ -1,4 +1,10 @@
 import CephCluster
+import CephCommands
+import CephCommon
+import CephEncoding
+import ConsensusTypes
+import MonitorServices
+import TestClusters
 import Testing
 
 @Suite struct MonitorDownTests {

@@ -1,6 +1,8 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
+import ConsensusTypes
 import NIOCore
 import TestClusters
 import Testing

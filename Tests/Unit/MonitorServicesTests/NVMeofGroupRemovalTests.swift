@@ -1,3 +1,6 @@
+import CephCluster
+import CephEncoding
+import TestClusters
 import Testing
 
 @testable import MonitorServices

@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import TestClusters
 import Testing
 
 @testable import CephCommands

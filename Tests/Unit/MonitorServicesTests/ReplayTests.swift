@@ -4,7 +4,9 @@ import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
+import ConsensusTypes
 import MonitorStore
+import TestClusters
 import Testing
 
 @testable import MonitorServices

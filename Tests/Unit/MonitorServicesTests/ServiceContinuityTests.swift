@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommands
 import CephEncoding
 import CephMessages
 import CephPlacement

@@ -1,8 +1,10 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import CephPlacement
 import Consensus
 import ConsensusTypes
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,4 +1,6 @@
+import CephCommon
 import CephEncoding
+import DatabaseReader
 import Foundation
 import NIOCore
 import SystemSupport

@@ -1,3 +1,4 @@
+import CephCommon
 import CephEncoding
 import NIOCore
 import SystemSupport

@@ -1,4 +1,5 @@
 import Glibc
+import SystemPackage
 import SystemSupport
 import TestSupport
 import Testing

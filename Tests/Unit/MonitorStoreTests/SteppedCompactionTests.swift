@@ -6,6 +6,7 @@ import TestSupport
 import Testing
 
 @testable import MonitorStore
+@testable import StoreModel
 
 /// The steps in which a store that is larger than the free space is compacted.
 ///

@@ -1,4 +1,5 @@
 import CephEncoding
+import DatabaseReader
 import Foundation
 import NIOCore
 import SystemSupport

@@ -5,6 +5,7 @@ import ConsensusTypes
 import Foundation
 import MonitorStore
 import NIOCore
+import TestClusters
 import TestSupport
 import Testing
 

@@ -1,7 +1,10 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import ConsensusTypes
+import MonitorHarness
 import NIOCore
+import TestClusters
 import TestSupport
 import Testing
 

@@ -1,4 +1,8 @@
+import CephCommands
 import CephEncoding
+import CephPlacement
+import MonitorHarness
+import TestClusters
 import Testing
 
 @testable import Monitor

@@ -1,9 +1,11 @@
+import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
 import Consensus
 import ConsensusTypes
+import TestClusters
 import Testing
 
 @testable import CephCommands

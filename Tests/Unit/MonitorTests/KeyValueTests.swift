@@ -2,8 +2,10 @@ import CephCluster
 import CephEncoding
 import Consensus
 import ConsensusTypes
+import MonitorHarness
 import MonitorStore
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -2,6 +2,8 @@ import CephCluster
 import CephEncoding
 import CephMessages
 import ConsensusTypes
+import MonitorHarness
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,11 +1,13 @@
 import CephAuth
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
 import Consensus
 import ConsensusTypes
 import MonitorStore
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -2,8 +2,10 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
+import CephPlacement
 import ConsensusTypes
 import MonitorHarness
+import NIOCore
 import TestClusters
 import Testing
 

@@ -1,5 +1,9 @@
 import CephEncoding
 import CephMessages
+import CephPlacement
+import NIOCore
+import StoreModel
+import TestClusters
 import Testing
 
 @testable import CephCommands

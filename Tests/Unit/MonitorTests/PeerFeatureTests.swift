@@ -1,6 +1,9 @@
 import CephEncoding
 import CephMessages
 import CephPlacement
+import Consensus
+import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

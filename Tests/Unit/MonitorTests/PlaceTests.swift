@@ -4,6 +4,7 @@ import CephMessages
 import ConsensusTypes
 import MonitorStore
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

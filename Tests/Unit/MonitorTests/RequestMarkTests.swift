@@ -3,6 +3,7 @@ import CephEncoding
 import CephMessages
 import Consensus
 import ConsensusTypes
+import MonitorHarness
 import MonitorStore
 import NIOCore
 import Testing

@@ -2,6 +2,7 @@ import CephCluster
 import CephEncoding
 import CephMessages
 import CephPlacement
+import ConsensusTypes
 import MonitorHarness
 import NIOCore
 import TestClusters

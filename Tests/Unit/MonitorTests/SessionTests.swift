@@ -2,9 +2,12 @@ import CephAuth
 import CephCluster
 import CephEncoding
 import CephMessages
+import CephPlacement
 import ConsensusTypes
+import MonitorHarness
 import MonitorStore
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

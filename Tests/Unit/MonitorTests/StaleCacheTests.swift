@@ -2,6 +2,7 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
+import CephPlacement
 import MonitorHarness
 import MonitorStore
 import NIOCore

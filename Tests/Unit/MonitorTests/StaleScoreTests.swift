@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import ConsensusTypes
 import Testing
 
 @testable import Consensus

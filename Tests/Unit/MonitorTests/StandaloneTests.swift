@@ -1,7 +1,10 @@
+import CephCluster
 import CephEncoding
 import ConsensusTypes
+import MonitorHarness
 import MonitorStore
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import MonitorHarness
 import Testing
 
 @testable import CephCommands

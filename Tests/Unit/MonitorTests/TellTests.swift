@@ -4,7 +4,9 @@ import CephEncoding
 import CephMessages
 import Consensus
 import ConsensusTypes
+import MonitorHarness
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

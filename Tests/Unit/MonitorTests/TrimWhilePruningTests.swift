@@ -1,8 +1,12 @@
 import CephCluster
 import CephEncoding
 import CephPlacement
+import Consensus
+import ConsensusTypes
+import MonitorHarness
 import MonitorStore
 import StoreCheck
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,4 +1,6 @@
 import DamagedStores
+import NIOCore
+import StoreCheck
 import TestSupport
 import Testing
 

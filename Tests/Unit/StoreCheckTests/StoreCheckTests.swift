@@ -5,6 +5,7 @@ import DamagedStores
 import MonitorStore
 import NIOCore
 import SeededRandom
+import StoreCheck
 import TestSupport
 import Testing
 

@@ -1,9 +1,11 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import MonitorStore
 import NIOCore
 import StoreGrowth
 import Testing
+import ToolAdvice
 
 /// Tests the explanation of a store that is filled with log entries or large values.
 @Suite struct LargeContentsTests {

@@ -1,13 +1,16 @@
+import CephCommands
 import CephEncoding
 import CephMessages
 import CephPlacement
 import Consensus
+import ConsensusTypes
 import Monitor
 import MonitorHarness
 import MonitorServices
 import StoreGrowth
 import TestClusters
 import Testing
+import ToolAdvice
 
 /// Tests the explanation of untrimmed osdmaps, on a cluster that keeps four of them and trims three at a time.
 @Suite struct OSDMapHoldTests {

@@ -1,4 +1,5 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephPlacement
 import MonitorStore

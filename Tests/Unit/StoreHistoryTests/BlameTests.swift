@@ -1,6 +1,7 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import DamagedStores
 import MonitorStore
 import TestSupport
 import Testing

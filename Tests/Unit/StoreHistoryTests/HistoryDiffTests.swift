@@ -1,5 +1,6 @@
 import CephCommon
 import CephEncoding
+import CephPlacement
 import MonitorStore
 import NIOCore
 import StoreContents

@@ -1,7 +1,9 @@
+import CephCommon
 import CephEncoding
 import CephPlacement
 import MonitorStore
 import NIOCore
+import StoreHistory
 import Testing
 
 /// A change of an OSD map, and its expected history lines.

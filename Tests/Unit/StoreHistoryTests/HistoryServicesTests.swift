@@ -3,6 +3,7 @@ import CephEncoding
 import Foundation
 import MonitorStore
 import NIOCore
+import StoreHistory
 import TestSupport
 import Testing
 

@@ -1,5 +1,6 @@
 import CephCluster
 import CephEncoding
+import DamagedStores
 import Foundation
 import MonitorStore
 import NIOCore

@@ -1,6 +1,9 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephPlacement
+import DamagedStores
+import Foundation
 import NIOCore
 import Testing
 

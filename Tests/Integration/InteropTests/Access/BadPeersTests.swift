@@ -2,6 +2,7 @@ import CephEncoding
 import Foundation
 import Messenger
 import NIOConcurrencyHelpers
+import NIOCore
 import NIOPosix
 import TestSupport
 import Testing

@@ -1,3 +1,4 @@
+import CephCommands
 import CephEncoding
 import ClusterArchive
 import Consensus

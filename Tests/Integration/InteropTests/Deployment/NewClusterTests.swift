@@ -1,6 +1,8 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import Foundation
+import NIOCore
 import TestSupport
 import Testing
 

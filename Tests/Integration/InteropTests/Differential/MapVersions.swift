@@ -1,3 +1,4 @@
+import CephCluster
 import CephEncoding
 import CephMessages
 import TestSupport

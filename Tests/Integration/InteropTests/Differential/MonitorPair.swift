@@ -1,5 +1,6 @@
 import CephEncoding
 import CephMessages
+import CephPlacement
 import Foundation
 import NIOCore
 import TestSupport

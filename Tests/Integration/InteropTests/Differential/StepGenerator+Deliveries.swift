@@ -1,3 +1,4 @@
+import CephCluster
 import CephMessages
 import CephPlacement
 import TestSupport

@@ -1,3 +1,6 @@
+import CephCluster
+import CephCommands
+import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement

@@ -1,3 +1,4 @@
+import CephEncoding
 import CephMessages
 import NIOCore
 

@@ -1,4 +1,5 @@
 import Foundation
+import NIOCore
 import SeededRandom
 import TestSupport
 import Testing

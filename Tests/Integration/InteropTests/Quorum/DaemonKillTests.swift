@@ -1,6 +1,7 @@
 import CephEncoding
 import Foundation
 import MonitorStore
+import NIOCore
 import TestSupport
 import Testing
 

@@ -1,4 +1,5 @@
 import CephEncoding
+import CephMessages
 import Foundation
 import NIOConcurrencyHelpers
 import NIOCore

@@ -1,4 +1,5 @@
 import Foundation
+import Messenger
 import TestSupport
 import Testing
 

@@ -1,5 +1,6 @@
 import CephCommon
 import CephEncoding
+import NIOCore
 import Testing
 
 @Suite struct FormatterTests {

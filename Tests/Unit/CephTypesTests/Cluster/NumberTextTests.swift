@@ -1,5 +1,6 @@
 import CephCluster
 import CephCommon
+import CephEncoding
 import Testing
 
 /// The expected results are those of Ceph 16.2.15's monitor for these quotas.

@@ -1,4 +1,6 @@
+import CephCommon
 import CephEncoding
+import CephPlacement
 import Foundation
 import NIOCore
 import Testing

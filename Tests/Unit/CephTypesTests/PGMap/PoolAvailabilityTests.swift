@@ -1,6 +1,8 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephPlacement
+import NIOCore
 import Testing
 
 @Suite struct PoolAvailabilityTests {

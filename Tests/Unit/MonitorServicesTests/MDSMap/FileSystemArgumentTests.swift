@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephPlacement
+import ConsensusTypes
 import TestClusters
 import Testing
 

@@ -1,5 +1,6 @@
 import CephCluster
 import CephCommands
+import CephEncoding
 import NIOCore
 import TestClusters
 import Testing

@@ -1,4 +1,7 @@
+import CephCluster
 import CephEncoding
+import CephPlacement
+import TestClusters
 import Testing
 
 @testable import CephCommands

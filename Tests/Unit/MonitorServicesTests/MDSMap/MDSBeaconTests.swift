@@ -2,10 +2,12 @@ import CephCluster
 import CephCommon
 import CephEncoding
 import CephMessages
+import CephPlacement
 import Consensus
 import ConsensusTypes
 import MonitorStore
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

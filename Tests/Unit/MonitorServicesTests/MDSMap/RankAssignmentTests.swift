@@ -1,6 +1,8 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import ConsensusTypes
+import TestClusters
 import Testing
 
 @testable import CephCommands

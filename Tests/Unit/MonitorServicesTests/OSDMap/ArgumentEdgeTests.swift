@@ -1,5 +1,7 @@
 import CephEncoding
+import CephPlacement
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

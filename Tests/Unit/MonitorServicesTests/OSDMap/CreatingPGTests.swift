@@ -1,6 +1,7 @@
 import CephEncoding
 import CephMessages
 import CephPlacement
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,4 +1,8 @@
 import CephCluster
+import CephEncoding
+import CephPlacement
+import ConsensusTypes
+import TestClusters
 import Testing
 
 @testable import CephCommands

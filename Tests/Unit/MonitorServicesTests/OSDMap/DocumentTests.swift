@@ -1,3 +1,5 @@
+import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,4 +1,5 @@
 import CephCommands
+import TestClusters
 import Testing
 
 @testable import MonitorServices

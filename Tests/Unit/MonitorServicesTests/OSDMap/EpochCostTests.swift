@@ -1,6 +1,8 @@
+import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
+import TestClusters
 import Testing
 
 @testable import CephCommands

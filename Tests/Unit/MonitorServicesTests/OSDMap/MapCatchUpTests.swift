@@ -1,7 +1,9 @@
+import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
 import MonitorStore
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,3 +1,5 @@
+import CephPlacement
+import TestClusters
 import Testing
 
 @testable import CephCommands

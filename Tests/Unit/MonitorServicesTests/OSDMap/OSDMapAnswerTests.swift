@@ -1,5 +1,8 @@
+import CephCommon
 import CephEncoding
 import CephPlacement
+import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

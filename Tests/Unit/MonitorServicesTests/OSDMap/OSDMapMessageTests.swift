@@ -4,6 +4,7 @@ import CephMessages
 import CephPlacement
 import Consensus
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

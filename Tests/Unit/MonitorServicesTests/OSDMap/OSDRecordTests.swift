@@ -1,5 +1,11 @@
+import CephCluster
 import CephCommands
+import CephCommon
+import CephEncoding
+import CephMessages
+import CephPlacement
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import MonitorServices

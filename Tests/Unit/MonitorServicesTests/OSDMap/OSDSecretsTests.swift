@@ -1,8 +1,10 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import CephPlacement
 import MonitorStore
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

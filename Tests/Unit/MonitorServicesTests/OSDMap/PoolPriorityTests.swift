@@ -1,4 +1,6 @@
+import CephEncoding
 import CephPlacement
+import TestClusters
 import Testing
 
 @testable import CephCommands

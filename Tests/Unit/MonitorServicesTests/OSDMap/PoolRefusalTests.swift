@@ -1,3 +1,4 @@
+import CephCluster
 import CephCommands
 import CephEncoding
 import CephMessages

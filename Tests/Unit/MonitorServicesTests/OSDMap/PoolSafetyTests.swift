@@ -1,6 +1,8 @@
+import CephCluster
 import CephEncoding
 import CephPlacement
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

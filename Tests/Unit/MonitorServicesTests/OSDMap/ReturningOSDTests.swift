@@ -1,7 +1,9 @@
+import CephCluster
 import CephEncoding
 import CephMessages
 import CephPlacement
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,9 +1,11 @@
 import CephCluster
 import CephEncoding
+import CephPlacement
 import Consensus
 import ConsensusTypes
 import Foundation
 import MonitorStore
+import NIOCore
 import SeededRandom
 import TestClusters
 import TestSupport

@@ -39,7 +39,9 @@ final class DirectCommits: ProposalChannel {
                 lastCommitted += 1
                 onCommit(value)
                 state = .active
-                for action in round.map(\.finisher) + waiting.takeAll() { action(.ready) }
+                for action in round.map({ Waiters.Waiter($0.finisher) }) + waiting.takeAll() {
+                    action(.ready)
+                }
                 scheduler.atEndOfTurn(.propose, write)
             }
         }

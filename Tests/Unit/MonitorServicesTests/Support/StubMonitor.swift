@@ -1,5 +1,6 @@
 import CephCluster
 import CephCommands
+import CephCommon
 import CephMessages
 import CephPlacement
 import Consensus

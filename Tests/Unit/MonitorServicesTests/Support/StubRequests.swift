@@ -1,4 +1,5 @@
 import CephCommands
+import CephEncoding
 import CephMessages
 import NIOCore
 import TestClusters

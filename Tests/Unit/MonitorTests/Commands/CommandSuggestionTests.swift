@@ -1,3 +1,5 @@
+import CephCommon
+import CephEncoding
 import Testing
 
 @testable import CephCommands

@@ -1,6 +1,9 @@
 import CephCluster
 import CephEncoding
+import CephPlacement
+import Consensus
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,6 +1,9 @@
+import CephCluster
 import CephEncoding
 import CephPlacement
+import MonitorHarness
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,6 +1,7 @@
 import CephEncoding
 import Foundation
 import NIOCore
+import TestClusters
 import TestSupport
 import Testing
 

@@ -1,9 +1,12 @@
+import CephCluster
 import CephEncoding
 import CephMessages
 import CephPlacement
 import Consensus
 import ConsensusTypes
+import MonitorHarness
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

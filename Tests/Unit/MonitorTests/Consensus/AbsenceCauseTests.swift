@@ -1,5 +1,10 @@
+import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
+import Consensus
+import MonitorServices
+import TestClusters
 import Testing
 
 @testable import Monitor

@@ -1,5 +1,8 @@
+import CephCluster
 import CephEncoding
 import CephMessages
+import Consensus
+import TestClusters
 import Testing
 
 @testable import CephCommands

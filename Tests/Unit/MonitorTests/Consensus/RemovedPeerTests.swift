@@ -1,4 +1,5 @@
 import CephEncoding
+import TestClusters
 import Testing
 
 @testable import Consensus

@@ -1,7 +1,12 @@
 import CephAuth
+import CephCluster
 import CephCommon
 import CephEncoding
+import CephPlacement
+import Consensus
+import ConsensusTypes
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -5,6 +5,7 @@ import Consensus
 import ConsensusTypes
 import MonitorStore
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -6,6 +6,7 @@ import ConsensusTypes
 import Foundation
 import MonitorStore
 import NIOCore
+import TestClusters
 import TestSupport
 import Testing
 

@@ -1,8 +1,10 @@
 import CephEncoding
 import CephTypes
 import Foundation
+import MonitorHarness
 import MonitorStore
 import NIOCore
+import TestClusters
 import TestSupport
 import Testing
 

@@ -3,7 +3,10 @@ import CephEncoding
 import CephMessages
 import Consensus
 import ConsensusTypes
+import MonitorHarness
 import NIOCore
+import StoreModel
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,10 +1,13 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import CephPlacement
 import Consensus
 import ConsensusTypes
 import Foundation
+import MonitorHarness
 import NIOCore
+import TestClusters
 import TestSupport
 import Testing
 

@@ -1,7 +1,10 @@
+import CephCluster
 import CephEncoding
 import CephMessages
 import ConsensusTypes
+import MonitorHarness
 import MonitorStore
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,5 +1,8 @@
+import CephCluster
 import CephEncoding
 import ConsensusTypes
+import MonitorHarness
+import TestClusters
 import Testing
 
 @testable import CephCommands

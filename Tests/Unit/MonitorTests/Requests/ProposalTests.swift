@@ -1,7 +1,11 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import CephPlacement
+import ConsensusTypes
+import MonitorHarness
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

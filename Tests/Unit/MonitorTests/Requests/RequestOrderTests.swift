@@ -1,7 +1,10 @@
+import CephCluster
 import CephEncoding
 import CephMessages
 import MonitorStore
+import NIOCore
 import SeededRandom
+import TestClusters
 import TestSupport
 import Testing
 

@@ -1,5 +1,7 @@
+import CephCluster
 import CephEncoding
 import CephPlacement
+import MonitorHarness
 import MonitorStore
 import TestClusters
 import Testing

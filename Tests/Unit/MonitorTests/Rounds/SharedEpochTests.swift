@@ -2,6 +2,7 @@ import CephEncoding
 import CephMessages
 import CephPlacement
 import MonitorHarness
+import NIOCore
 import TestClusters
 import Testing
 

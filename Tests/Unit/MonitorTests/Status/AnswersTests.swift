@@ -3,6 +3,7 @@ import Consensus
 import ConsensusTypes
 import Foundation
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

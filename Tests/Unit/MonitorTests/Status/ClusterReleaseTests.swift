@@ -1,7 +1,12 @@
+import CephCluster
+import CephCommon
 import CephEncoding
+import CephPlacement
 import ConsensusTypes
+import MonitorHarness
 import MonitorStore
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,8 +1,11 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import ConsensusTypes
+import MonitorHarness
 import MonitorStore
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,6 +1,9 @@
+import CephAuth
 import CephCluster
 import CephEncoding
+import MonitorHarness
 import MonitorStore
+import TestClusters
 import Testing
 
 @testable import CephCommands

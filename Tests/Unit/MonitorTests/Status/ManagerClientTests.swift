@@ -4,8 +4,10 @@ import CephEncoding
 import CephMessages
 import Consensus
 import ConsensusTypes
+import MonitorHarness
 import MonitorStore
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -5,8 +5,10 @@ import CephMessages
 import CephPlacement
 import Consensus
 import ConsensusTypes
+import MonitorHarness
 import MonitorStore
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

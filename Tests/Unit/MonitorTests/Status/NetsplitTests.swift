@@ -1,6 +1,8 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import MonitorHarness
+import TestClusters
 import Testing
 
 @testable import CephCommands

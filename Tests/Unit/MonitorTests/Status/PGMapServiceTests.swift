@@ -1,10 +1,14 @@
+import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
 import Consensus
 import ConsensusTypes
+import MonitorHarness
 import MonitorStore
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,6 +1,9 @@
 import CephCluster
+import CephCommands
+import CephCommon
 import CephEncoding
 import ConsensusTypes
+import MonitorHarness
 import SeededRandom
 import TestSupport
 import Testing

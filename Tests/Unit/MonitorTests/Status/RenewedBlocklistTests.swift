@@ -1,9 +1,13 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephMessages
 import CephPlacement
 import ConsensusTypes
+import MonitorHarness
 import MonitorStore
+import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,11 +1,14 @@
+import CephCluster
 import CephEncoding
 import CephMessages
 import CephPlacement
 import Consensus
 import ConsensusTypes
 import Foundation
+import MonitorHarness
 import MonitorStore
 import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

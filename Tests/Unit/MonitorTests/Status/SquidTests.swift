@@ -1,5 +1,11 @@
+import CephCluster
+import CephCommon
 import CephEncoding
+import CephPlacement
+import MonitorHarness
 import MonitorStore
+import NIOCore
+import TestClusters
 import Testing
 
 @testable import CephCommands

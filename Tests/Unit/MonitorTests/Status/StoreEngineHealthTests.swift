@@ -4,6 +4,7 @@ import CephEncoding
 import Consensus
 import ConsensusTypes
 import MonitorHarness
+import TestClusters
 import Testing
 
 @testable import CephCommands

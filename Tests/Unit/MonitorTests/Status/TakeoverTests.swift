@@ -1,7 +1,11 @@
 import CephCluster
+import CephCommon
 import CephEncoding
+import Consensus
+import ConsensusTypes
 import MonitorHarness
 import MonitorStore
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,6 +1,10 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import CephPlacement
+import ConsensusTypes
+import MonitorHarness
+import TestClusters
 import Testing
 
 @testable import CephCommands

@@ -1,6 +1,9 @@
 import CephCluster
 import CephCommon
 import CephEncoding
+import CephPlacement
+import MonitorHarness
+import TestClusters
 import Testing
 
 @testable import CephCommands

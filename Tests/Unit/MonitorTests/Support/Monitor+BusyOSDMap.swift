@@ -1,3 +1,6 @@
+import CephCluster
+import CephPlacement
+import ConsensusTypes
 import MonitorHarness
 import TestClusters
 import Testing

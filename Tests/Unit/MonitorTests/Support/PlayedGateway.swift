@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephMessages
+import CephPlacement
 import Consensus
 import ConsensusTypes
 import MonitorHarness

@@ -1,9 +1,12 @@
 import CephCluster
+import CephCommon
 import CephEncoding
 import ConsensusTypes
 import Foundation
+import MonitorHarness
 import MonitorStore
 import NIOCore
+import TestClusters
 import TestSupport
 
 @testable import CephCommands

@@ -5,6 +5,7 @@ import Consensus
 import ConsensusTypes
 import MonitorStore
 import NIOCore
+import TestClusters
 
 @testable import CephCommands
 @testable import Monitor

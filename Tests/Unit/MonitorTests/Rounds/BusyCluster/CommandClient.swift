@@ -1,5 +1,7 @@
+import CephCluster
 import CephEncoding
 import CephMessages
+import CephPlacement
 import NIOCore
 
 @testable import Monitor

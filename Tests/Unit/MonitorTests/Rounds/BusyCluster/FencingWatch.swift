@@ -1,6 +1,7 @@
 import CephCluster
 import CephEncoding
 import CephPlacement
+import Consensus
 
 @testable import Monitor
 @testable import MonitorServices
