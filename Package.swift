@@ -561,8 +561,8 @@ let package = Package(
             name: "DocumentationTests",
             dependencies: [
                 "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "CephTypes", "DatabaseReader",
-                "LevelDBWriter", "MonitorStore", "StoreContents", "StoreEditing", "TestSupport", "monbench",
-                "monctl", "monfuzz", "monsim", "monstore-tool", "swift-ceph-mon", nio,
+                "LevelDBWriter", "MonitorStore", "StoreEditing", "TestSupport", "monbench", "monctl",
+                "monfuzz", "monsim", "monstore-tool", "swift-ceph-mon", nio,
             ], path: "Tests/Integration/DocumentationTests"),
         .testTarget(
             name: "ReplacementTests", dependencies: ["TestSupport"],

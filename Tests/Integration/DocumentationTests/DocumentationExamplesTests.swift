@@ -8,7 +8,6 @@ import Foundation
 import LevelDBWriter
 import MonitorStore
 import NIOCore
-import StoreContents
 import StoreEditing
 import TestSupport
 import Testing
@@ -21,7 +20,7 @@ import Testing
     @Test func `Every example in the catalogues is tested here`() throws {
         let modules = [
             "Ceph/CephEncoding", "Ceph/CephTypes", "Store/DatabaseReader", "Store/LevelDBWriter",
-            "Store/MonitorStore", "Store/StoreAnalysis",
+            "Store/MonitorStore", "Store/StoreEditing",
         ]
         for path in modules { try expectExamples(of: path, in: #filePath) }
     }
@@ -151,18 +150,7 @@ import Testing
         #expect(try store.version("kv", "last_committed") == 6)
     }
 
-    // MARK: StoreAnalysis
-
-    @Test func `The services of a store can be listed`() throws {
-        let store = try SnapshotStore(path: "\(small)/store.db")
-        for service in StoreService.all {
-            guard let last = try store.version(service.prefix, "last_committed") else { continue }
-            let first = try store.version(service.prefix, "first_committed") ?? 0
-            print(service.prefix, first, last)
-        }
-        let osdMap = try #require(StoreService.all.first { $0.prefix == "osdmap" })
-        #expect(try store.version(osdMap.prefix, "last_committed") == 20)
-    }
+    // MARK: StoreEditing
 
     @Test func `The CRUSH map of bad epochs can be replaced`() throws {
         let directory = try TemporaryDirectory()

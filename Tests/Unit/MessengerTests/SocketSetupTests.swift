@@ -1,4 +1,3 @@
-import CNIOLinux
 import CephAuth
 import CephCluster
 import CephCommon
@@ -119,7 +118,10 @@ import Testing
         var size = socklen_t(MemoryLayout<sockaddr>.size)
         let named = getsockname(descriptor, &address, &size)
         try #require(named == 0)
-        let port = UInt16(bigEndian: unsafeBitCast(address, to: sockaddr_in.self).sin_port)
+        // The port follows the address family, in network order.
+        let port = withUnsafeBytes(of: address) {
+            UInt16(bigEndian: $0.load(fromByteOffset: 2, as: UInt16.self))
+        }
 
         let ping = MonitorPing(MonClientConfiguration(monitors: [], name: TestKeys.admin, keyring: KeyRing()))
         let target = EntityAddressVector([TestAddress.v2(port)])

@@ -7,8 +7,8 @@ from dataclasses import dataclass
 from pathlib import Path
 
 AREAS = {
-    "consensus": ["Sources/Monitor/Consensus"],
-    "store": ["Sources/Store/MonitorStore", "Sources/Store/DatabaseReader", "Sources/Store/LevelDBWriter"],
+    "consensus": ["Sources/Monitor/Consensus", "Sources/Monitor/ConsensusTypes"],
+    "store": ["Sources/Store/MonitorStore", "Sources/Store/StoreModel", "Sources/Store/DatabaseReader", "Sources/Store/LevelDBWriter"],
     "services": ["Sources/Monitor/MonitorServices"],
     "messenger": ["Sources/Ceph/Messenger"],
 }
