@@ -2,6 +2,7 @@ import CephCluster
 import CephCommon
 import CephMessages
 import ConsensusTypes
+import StoreModel
 import Testing
 
 @testable import Consensus
