@@ -16,27 +16,36 @@ struct StoredOSDMetadata: Sendable {
     /// Decodes only the named fields.
     func fields(_ names: [String]) throws -> CephMap<String, String> {
         // The full decoder describes any corruption.
-        try bytes.withUnsafeReadableBytes { Self.fields(names, in: $0) } ?? decoded()
+        try bytes.withReadableSpan { Self.fields(names, in: $0) } ?? decoded()
     }
 
-    private static func fields(_ names: [String], in bytes: UnsafeRawBufferPointer) -> CephMap<
-        String, String
-    >? {
-        var (offset, found) = (0, CephMap<String, String>())
-        func take(_ count: Int) -> UnsafeRawBufferPointer? {
-            guard count <= bytes.count - offset else { return nil }
-            defer { offset += count }
-            return UnsafeRawBufferPointer(rebasing: bytes[offset..<offset + count])
-        }
-        func number() -> Int? { take(4).map { Int(UInt32(littleEndian: $0.loadUnaligned(as: UInt32.self))) } }
-        guard let count = number() else { return nil }
+    private static func fields(_ names: [String], in bytes: Span<UInt8>) -> CephMap<String, String>? {
+        guard bytes.count >= 4 else { return nil }
         let wanted = names.map { Array($0.utf8) }
-        for _ in 0..<count {
-            guard let key = number().flatMap(take), let value = number().flatMap(take) else { return nil }
-            if let index = wanted.firstIndex(where: { $0.count == key.count && $0.elementsEqual(key) }) {
-                found[names[index]] = String(cephBytes: value)
+        var found = CephMap<String, String>()
+        var offset = 4
+        for _ in 0..<bytes.littleEndian(at: 0, as: UInt32.self) {
+            guard let key = text(at: offset, in: bytes), let value = text(at: key.upperBound, in: bytes)
+            else { return nil }
+            offset = value.upperBound
+            for index in wanted.indices where isEqual(wanted[index], bytes.extracting(key)) {
+                found[names[index]] = String(cephBytes: bytes.extracting(value))
             }
         }
         return found
+    }
+
+    /// The position of the string whose length is at `offset`; nil if the bytes end too early.
+    private static func text(at offset: Int, in bytes: Span<UInt8>) -> Range<Int>? {
+        let start = offset + 4
+        guard start <= bytes.count else { return nil }
+        let end = start + Int(bytes.littleEndian(at: offset, as: UInt32.self))
+        return end <= bytes.count ? start..<end : nil
+    }
+
+    private static func isEqual(_ name: [UInt8], _ key: Span<UInt8>) -> Bool {
+        guard name.count == key.count else { return false }
+        for index in key.indices where name[index] != key[index] { return false }
+        return true
     }
 }
