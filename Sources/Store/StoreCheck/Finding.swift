@@ -66,7 +66,8 @@ package struct Finding: Hashable, Sendable {
         case .repair where isBackup, .salvage where isBackup:
             ToolCommand.rescue.on(path)
         case .repair, .repairFile, .salvage: ToolCommand.repair.on(path)
-        case .advice(let advice): advice.text(for: path)
+        // The commands that advice suggests change a store, and refuse a backup.
+        case .advice(let advice): advice.text(for: isBackup ? nil : path)
         }
     }
 }
