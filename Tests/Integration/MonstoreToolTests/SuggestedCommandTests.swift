@@ -10,7 +10,7 @@ import ToolAdvice
 @Suite struct SuggestedCommandTests {
     /// The arguments that a message adds to a command, or leaves to the operator.
     private static let completions: [ToolCommand: [String]] = [
-        .ask: ["status"], .plan: ["osd", "out", "1"], .follow: ["--to", "archive"],
+        .ask: ["status"], .plan: ["osd", "out", "1"], .follow: ["archive"],
         .backup: ["--to", "file"],
         .moveMonitors: ["10.1.0.0/24"],
     ]
