@@ -64,12 +64,12 @@ import Testing
 
     /// A command that is spelled out in a message is not checked against the program's parser.
     @Test func `the libraries take the command lines of monstore-tool from ToolCommand`() throws {
+        let spellings = ["'monstore-tool ", "`monstore-tool ", "monstore-tool \\("]
         for target in try Self.targets.get()
         where target.isReleased && target.name != "ToolAdvice" && !target.path.hasPrefix("Sources/Programs/")
         {
-            #expect(
-                target.lines.filter { $0.contains(/['`]monstore-tool |monstore-tool \\\(/) } == [],
-                "\(target.name)")
+            let text = target.lines.joined(separator: "\n")
+            #expect(spellings.filter { text.contains($0) } == [], "\(target.name)")
         }
     }
 
