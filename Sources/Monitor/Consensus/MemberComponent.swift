@@ -53,9 +53,10 @@ extension QuorumMember {
 
     /// The mode that this monitor offers with its vote.
     var offeredMode: QuorumMode {
-        if program.isCephMon { return .leases }
         let hasShortLease = tunables.shortLease > .zero && tunables.shortLease < tunables.lease
-        return hasShortLease ? .heartbeats : .confirmedReads
+        let mode = min(hasShortLease ? .heartbeats : .confirmedReads, program.bestMode)
+        // Only a leader can lower the mode of its quorum below leases.
+        return max(mode, .leases)
     }
 
     /// Whether the other `members` could go on without the monitor of this rank.

@@ -12,13 +12,13 @@ extension Simulation {
     /// In a run with upgrades, starts some hosts with the ceph-mon of one release.
     func chooseFirstPrograms() {
         for host in hosts where plan.usesLeases {
-            host.program = MonitorProgram(newest: .pacific, isCephMon: true)
+            host.program = MonitorProgram.cephMon(.pacific)
         }
         guard plan.events.contains(where: { $0.kind == .upgrade }) else { return }
         var random = SeededRandom(seed: seed &+ 4242)
         let release = [CephRelease.pacific, .quincy, .reef].randomElement(using: &random) ?? .pacific
         for host in hosts where Bool.random(using: &random) {
-            host.program = MonitorProgram(newest: release, isCephMon: true)
+            host.program = MonitorProgram.cephMon(release)
         }
     }
 
@@ -36,7 +36,7 @@ extension Simulation {
         let lowest = max(release, oldest ?? release).rawValue
         let highest = release.rawValue + 2
         let releases = (lowest...max(lowest, highest)).map(CephRelease.init).filter { $0 <= .newest }
-        let programs = [.own] + releases.map { MonitorProgram(newest: $0, isCephMon: true) }
+        let programs = [.own] + releases.map { MonitorProgram.cephMon($0) }
         host.program = programs[Int(choice) % programs.count]
     }
 
@@ -50,7 +50,7 @@ extension Simulation {
     func upgrade(_ host: SimulatedHost) {
         guard host.program.newest < release else { return }
         takeDown(host)
-        host.program = MonitorProgram(newest: release, isCephMon: host.program.isCephMon)
+        host.program = host.program.isCephMon ? .cephMon(release) : .swiftCephMon(upTo: release)
         start(host)
     }
 }
@@ -85,4 +85,8 @@ extension InvariantChecker {
         guard let oldest, release != oldest else { return }
         report(.release, "the cluster stays at \(release), but the oldest ceph-mon is \(oldest)")
     }
+}
+
+extension MonitorProgram {
+    fileprivate var isCephMon: Bool { self == .cephMon(newest) }
 }

@@ -164,7 +164,7 @@ import Testing
     @Test(arguments: [false, true], [false, true])
     func `a nak names the features that this monitor lacks`(ofMonitor: Bool, ofConnection: Bool) throws {
         let script = try ElectionScript(rank: 1)
-        script.program = MonitorProgram(newest: .quincy, isCephMon: true)
+        script.program = MonitorProgram.cephMon(.quincy)
         script.becomeCandidate()
         var nak = script.message(.nak, epoch: 11)
         nak.monRelease = .quincy
@@ -228,7 +228,7 @@ import Testing
     @Test(arguments: [false, true])
     func `a victory states the quorum's mode, unless the leader is a ceph-mon`(isCephMon: Bool) throws {
         let script = try ElectionScript(rank: 0, of: 2)
-        script.program.isCephMon = isCephMon
+        script.program = isCephMon ? .cephMon(.newest) : .own
         script.becomeCandidate()
         var vote = script.message(.ack, epoch: 11)
         vote.monRelease = .reef
@@ -291,7 +291,7 @@ import Testing
             $0.epoch = mapEpoch
             $0.minMonRelease = .reef
         }
-        script.releaseLimit = ReleaseLimit(of: MonitorProgram(newest: limit, isCephMon: true))
+        script.releaseLimit = ReleaseLimit(of: MonitorProgram.cephMon(limit))
         script.member.start {}
         #expect(script.member.monmap.minMonRelease == release)
         #expect(script.eventNames.contains("monmapChanged") == (release != .reef))

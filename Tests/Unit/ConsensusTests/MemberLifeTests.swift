@@ -128,7 +128,7 @@ import Testing
         try store.apply(try #require(requirements.raise(for: map, quorumFeatures: .all) as StoreTransaction?))
         let error = #expect(throws: MonitorStartError.self) {
             try requirements.load(
-                from: store, monmap: map, program: MonitorProgram(newest: .reef, isCephMon: false))
+                from: store, monmap: map, program: MonitorProgram.swiftCephMon(upTo: .reef))
         }
         #expect(error?.description.hasPrefix("the store is from Ceph 20") == true)
     }

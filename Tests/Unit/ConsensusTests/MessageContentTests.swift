@@ -31,7 +31,7 @@ import Testing
 
     @Test func `a vote offers only what its monitor's release limit allows`() throws {
         let network = try TestNetwork()
-        let limit = ReleaseLimit(of: MonitorProgram(newest: .quincy, isCephMon: false))
+        let limit = ReleaseLimit(of: MonitorProgram.swiftCephMon(upTo: .quincy))
         network[1].ownLimit = limit
         network.isolated = [2]
         let vote = try #require(

@@ -285,14 +285,14 @@ import Testing
         let store = MemoryStore()
         try store.apply(try #require(change))
         var read = FeatureRequirements()
-        try read.load(from: store, monmap: map, program: MonitorProgram(newest: .reef, isCephMon: false))
+        try read.load(from: store, monmap: map, program: MonitorProgram.swiftCephMon(upTo: .reef))
         #expect(read.connections == (hasEncoding ? .osdMapEnc : []))
         #expect(written.connections == read.connections)
     }
 
     @Test func `a whole quorum raises the monmap to the release and the features of its oldest vote`() {
         let voters = [CephRelease.reef, .squid].map {
-            Voter(ReleaseLimit(of: MonitorProgram(newest: $0, isCephMon: true)), metadata: [:])
+            Voter(ReleaseLimit(of: MonitorProgram.cephMon($0)), metadata: [:])
         }
         let map = QuorumTerms(of: voters, at: .pacific).raising(MonMap())
         #expect(map.minMonRelease == .reef)

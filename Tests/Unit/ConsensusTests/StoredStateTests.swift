@@ -70,7 +70,7 @@ import Testing
         let error = #expect(throws: MonitorStartError.self) {
             try requirements.load(
                 from: network[0].memory, monmap: network.monmap,
-                program: MonitorProgram(newest: .reef, isCephMon: false))
+                program: MonitorProgram.swiftCephMon(upTo: .reef))
         }
         #expect(error?.description.hasPrefix("the store needs features") == true)
         var transaction = StoreTransaction()

@@ -44,7 +44,7 @@ final class TestNetwork {
         monmap.epoch = 1
         edit(&monmap)
         members = (0..<count).map { TestMember($0, of: self) }
-        if let cephMon { members[cephMon].program.isCephMon = true }
+        if let cephMon { members[cephMon].program = .cephMon(.newest) }
         for member in members { try member.start() }
         run(10)
         members.first { $0.member.isLeader }?.propose("one")

@@ -75,7 +75,7 @@ import Testing
             _ = value(RequestMark(monitor: "a", number: number, reply: answer, request: request))
             return request.hasReplyInValue
         }
-        let (ours, done) = (RequestMark.readByPeonBit | 7, CommandReply(status: "done"))
+        let (ours, done) = (MonitorProgram.readByPeonBit | 7, CommandReply(status: "done"))
         #expect(isLeft(ours, done))
         // The request ids of ceph-mon, and the largest initial id of earlier swift-ceph-mon versions.
         #expect(!isLeft(7, done) && !isLeft(UInt64(UInt32.max) << 24, done))

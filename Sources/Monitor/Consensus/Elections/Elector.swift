@@ -420,8 +420,7 @@ package final class Elector {
             victory.quorumFeatures = outcome.terms.features.rawValue
             victory.monFeatures = outcome.terms.monFeatures
             victory.monRelease = outcome.terms.release
-            // The simulator also runs this code in the role of ceph-mon, which announces no mode.
-            if !member.program.isCephMon { PeerCodec.add(outcome.terms.mode, toVictory: &victory) }
+            PeerCodec.add(min(outcome.terms.mode, member.program.bestMode), toVictory: &victory)
             // Ceph uses this field for a different payload in each kind of message. A victory carries the leader's commands.
             victory.sharing = member.delegate.encodedCommandDescriptions
             send(victory, to: peer)

@@ -110,9 +110,7 @@ final class RequestForwarder: MonitorComponent {
         if lastRequestNumber == 0 {
             // Start at a random number, so that marks from before a restart do not match new requests.
             let random = environment.randomBytes(4).reduce(UInt64(0)) { $0 << 8 | UInt64($1) }
-            let abilities =
-                monitor.member.program.isCephMon ? 0 : RequestMark.readByPeonBit | RequestMark.sendsMapsBit
-            lastRequestNumber = (random << 24) | abilities
+            lastRequestNumber = (random << 24) | monitor.member.program.requestNumberBits
         }
         lastRequestNumber &+= 1
         monitor.operations.number(request, lastRequestNumber)
@@ -265,7 +263,7 @@ final class RequestForwarder: MonitorComponent {
     /// Replies to a forwarded request with the reply in its mark. The value is committed, and no monitor serves reads from
     /// the state before it, so only a client that the value may update waits until this monitor has applied it.
     private func answerRouted(by mark: RequestMark, mayUpdate: (Session) -> Bool) {
-        guard monitor.isPeon, mark.number & RequestMark.readByPeonBit != 0, let answer = mark.reply,
+        guard monitor.isPeon, mark.number & MonitorProgram.readByPeonBit != 0, let answer = mark.reply,
             routed[mark.number]?.epoch == monitor.electionEpoch,
             let entry = routed.removeValue(forKey: mark.number)
         else { return }

@@ -16,11 +16,7 @@ struct MonitorMetadataStore: MonitorComponent {
         values["ceph_version"] = monitor.version.pretty
         values["ceph_version_short"] = values["ceph_version_short"] ?? monitor.version.short
         values["ceph_release"] = monitor.version.release.name
-        if !monitor.member.program.isCephMon {
-            values[MonitorProgram.metadataKey] = "swift-ceph-mon"
-            values[MonitorProgram.renewalsKey] = "true"
-            values[MonitorKeySource.metadataKey] = "true"
-        }
+        for (key, value) in monitor.member.program.metadata { values[key] = value }
         let choice = ReleaseChoice(monitor: monitor)
         values[MonitorProgram.upgradeKey] = choice.installedUpgrade?.short
         values[ReleaseChoice.limitKey] = choice.hasLimit ? choice.limit.release.name : nil

@@ -14,12 +14,9 @@ enum MonitorKeySource {
     /// The keyring file as it was at the start: every older ceph-mon.
     case keyring
 
-    /// The metadata key of a monitor whose source is ``database``.
-    static let metadataKey = "monitor_follows_key"
-
     /// - Parameter metadata: the monitor's last report; nil if it has never joined a quorum.
     init(_ metadata: DaemonMetadata?, in monmap: MonMap) {
-        if metadata?[Self.metadataKey] != nil {
+        if metadata?[MonitorProgram.keyFollowerKey] != nil {
             self = .database
         } else if monmap.hasCiphers || metadata.map(Self.isNewerCephMon) == true {
             self = .databaseOrKeyring

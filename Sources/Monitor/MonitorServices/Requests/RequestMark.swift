@@ -1,5 +1,6 @@
 import CephCommands
 import CephEncoding
+import ConsensusTypes
 import NIOCore
 import StoreModel
 
@@ -10,7 +11,7 @@ import StoreModel
 /// A mark without a reply has only the erase.
 ///
 /// A peon that finds a reply in a committed value sends it to its client. The leader then need not send the
-/// reply as well, provided that the request's number says that the peon does this (``readByPeonBit``).
+/// reply as well, provided that the request's number says that the peon does this (`MonitorProgram.readByPeonBit`).
 package struct RequestMark {
     /// The name of the monitor that the client talks to.
     let monitor: String
@@ -24,11 +25,6 @@ package struct RequestMark {
         (self.monitor, self.number, self.reply, self.request) = (monitor, number, reply, request)
     }
 
-    /// Set in the request numbers of a monitor that replies from marks. The numbers of ceph-mon and of
-    /// earlier versions of swift-ceph-mon never grow large enough to have this bit.
-    package static let readByPeonBit: UInt64 = 1 << 62
-    /// In a request's number: the peon waits for the commit before it sends maps. Earlier versions could send outdated maps.
-    package static let sendsMapsBit: UInt64 = 1 << 61
     static let prefix = "mon_forward"
     /// The size limit for a reply in a mark. A longer reply is not worth replicating for the rare case that
     /// the leader dies.
@@ -44,7 +40,7 @@ package struct RequestMark {
             let key = "\(mark.monitor).\(mark.number)"
             if length > 0, let reply = replies.readSlice(length: length) {
                 transaction.put(prefix, key, reply)
-                if mark.number & readByPeonBit != 0 { mark.request?.hasReplyInValue = true }
+                if mark.number & MonitorProgram.readByPeonBit != 0 { mark.request?.hasReplyInValue = true }
             }
             transaction.erase(prefix, key)
         }

@@ -77,7 +77,9 @@ package final class Session {
         package var tid: UInt64
 
         /// Whether the peon sends osdmaps to the peer itself if the leader asks it to.
-        var sendsMaps: Bool { tid & RequestMark.readByPeonBit == 0 || tid & RequestMark.sendsMapsBit != 0 }
+        var sendsMaps: Bool {
+            tid & MonitorProgram.readByPeonBit == 0 || tid & MonitorProgram.sendsMapsBit != 0
+        }
 
         package init(connection: ConnectionID, tid: UInt64) {
             (self.connection, self.tid) = (connection, tid)

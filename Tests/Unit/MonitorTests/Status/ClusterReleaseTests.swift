@@ -17,14 +17,15 @@ import Testing
 /// Tests the release whose encodings a cluster's monitors write: its initial value, and upgrades.
 @Suite struct ClusterReleaseTests {
     private func voter(_ program: MonitorProgram) -> Voter {
-        let marker: CephMap<String, String> = program.isCephMon ? [:] : [MonitorProgram.metadataKey: "x"]
+        let marker: CephMap<String, String> =
+            program.metadata.isEmpty ? [:] : [MonitorProgram.metadataKey: "x"]
         return Voter(
             features: program.features, monFeatures: program.monFeatures, release: program.newest,
             metadata: marker)
     }
 
     private func terms(_ releases: [CephRelease?], at release: CephRelease) -> QuorumTerms {
-        let voters = releases.map { voter($0.map { MonitorProgram(newest: $0, isCephMon: true) } ?? .own) }
+        let voters = releases.map { voter($0.map { MonitorProgram.cephMon($0) } ?? .own) }
         return QuorumTerms(of: voters, at: release)
     }
 

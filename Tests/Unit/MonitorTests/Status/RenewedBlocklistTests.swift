@@ -29,7 +29,7 @@ import Testing
     func `the reply states the later expiry, unless ceph-mon is in the quorum`(withCephMon: Bool) throws {
         let (first, environment) = try TestEnvironment.newCluster()
         first.shutDown()
-        let program = MonitorProgram(newest: .pacific, isCephMon: withCephMon)
+        let program = withCephMon ? MonitorProgram.cephMon(.pacific) : .swiftCephMon(upTo: .pacific)
         let monitor = try TestEnvironment.start(environment, program: program)
         _ = try monitor.ask("osd blocklist", Self.entry(seconds: 100))
         let status = try monitor.ask("osd blocklist", Self.entry(seconds: 10000)).status

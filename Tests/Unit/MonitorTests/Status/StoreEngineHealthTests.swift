@@ -21,7 +21,8 @@ import Testing
         var options = MonitorOptions()
         if let engineOption { try options.set("mon_keyvaluedb", to: engineOption, at: .file) }
         let monitor = try TestEnvironment.start(
-            environment, options: options, program: MonitorProgram(newest: release, isCephMon: withCephMon))
+            environment, options: options,
+            program: withCephMon ? MonitorProgram.cephMon(release) : .swiftCephMon(upTo: release))
         let health = monitor.services.health
         if isLevelDB {
             health.levelDBStore = LevelDBStoreNote(dataDirectory: "/data/mon", replacedRelease: replaced)

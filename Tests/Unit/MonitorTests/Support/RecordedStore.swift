@@ -35,7 +35,7 @@ enum RecordedStore {
         environment.hostMetadata = metadata.monitors[0] ?? DaemonMetadata()
         // swift-ceph-mon would otherwise add its program name to the metadata.
         let monitor = try TestEnvironment.start(
-            environment, program: MonitorProgram(newest: .pacific, isCephMon: true))
+            environment, program: MonitorProgram.cephMon(.pacific))
         // The recorded monitor had not been restarted.
         monitor.member.elector.epoch = 3
         environment.monotonicTime = monitor.quorumSince + .seconds(2571)
