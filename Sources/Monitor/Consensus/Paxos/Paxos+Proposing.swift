@@ -220,20 +220,24 @@ extension Paxos {
 
     // MARK: Trimming
 
+    /// The first version that a trim must keep.
+    package var oldestRequired: UInt64 { lastCommitted - min(lastCommitted, member.tunables.paxosMin) }
+
+    /// A trim waits until this many versions are no longer required.
+    package var smallestTrim: UInt64 { member.tunables.paxosTrimMin &+ 1 }
+
     /// Proposes to erase the oldest values of the log, once it has grown well beyond `paxos_min` versions.
     private func trimIfDue() {
         guard member.isLeader, !isTrimming, lastCommitted >= firstCommitted else { return }
         let tunables = member.tunables
         let logLength = lastCommitted - firstCommitted
-        let trimThreshold = tunables.paxosMin &+ tunables.paxosTrimMin
-        guard logLength > trimThreshold else { return }
+        guard oldestRequired > firstCommitted, oldestRequired - firstCommitted >= smallestTrim else { return }
         // While a monitor is away because of a slow disk, the log may grow to ten times `paxos_min`. That spares the
         // monitor a full sync, which would delay its return. The length is divided, because a product could overflow.
         let isSlowMonitorAway = !member.abstainingRanks.isEmpty
         let isWithinLongerLimit = logLength / 10 <= tunables.paxosMin
         if isSlowMonitorAway, isWithinLongerLimit { return }
         // A trim keeps at least `paxos_min` versions, and erases at most `paxos_trim_max`.
-        let oldestRequired = lastCommitted - tunables.paxosMin
         let endOfLargestTrim = firstCommitted &+ tunables.paxosTrimMax
         let newFirst = min(oldestRequired, endOfLargestTrim)
         guard firstCommitted < newFirst else { return }

@@ -16,10 +16,9 @@ extension Monitor {
     }
 
     private var paxosRetention: VersionRetention {
-        let kept = KeptVersions(.paxos_min, in: options)
-        // Paxos trims only once it has more than `paxos_trim_min` unneeded versions.
-        return VersionRetention(
-            name: StorePrefix.paxos, first: paxos.firstCommitted, last: paxos.lastCommitted, kept: kept,
-            target: kept.oldest(upTo: paxos.lastCommitted), smallestTrim: tunables.paxosTrimMin &+ 1)
+        VersionRetention(
+            name: StorePrefix.paxos, first: paxos.firstCommitted, last: paxos.lastCommitted,
+            kept: KeptVersions(.paxos_min, in: options), target: paxos.oldestRequired,
+            smallestTrim: paxos.smallestTrim)
     }
 }
