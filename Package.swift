@@ -373,6 +373,10 @@ let package = Package(
             ], path: "tools/bench/mapbench"),
 
         .testTarget(name: "TidyTests", dependencies: ["TestSupport"], path: "Tests/Unit/TidyTests"),
+        .target(
+            name: "OriginalLevelDB",
+            dependencies: ["CLevelDB", "DatabaseReader", "LevelDBWriter", "SeededRandom", "TestSupport"],
+            path: "Tests/Support/OriginalLevelDB"),
         .target(name: "TestSupport", path: "Tests/Support/TestSupport"),
         .target(
             name: "TestClusters",
@@ -470,15 +474,16 @@ let package = Package(
         .testTarget(
             name: "LevelDBWriterTests",
             dependencies: [
-                "CLevelDB", "DatabaseReader", "LevelDBWriter", "MonitorStore", "SeededRandom",
-                "SystemSupport", "TestSupport", "monstore-tool", system,
+                "DatabaseReader", "LevelDBWriter", "MonitorStore", "OriginalLevelDB", "SeededRandom",
+                "SystemSupport", "TestSupport", system,
             ], path: "Tests/Unit/LevelDBWriterTests"),
         .testTarget(
             name: "MonstoreToolTests",
             dependencies: [
                 "CRocksDB", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "ClusterArchive",
-                "DamagedStores", "DatabaseReader", "MonitorStore", "SeededRandom", "SystemSupport",
-                "TestSupport", "ToolAdvice", "monctl", "monstore-tool", argumentParser, nio,
+                "DamagedStores", "DatabaseReader", "LevelDBWriter", "MonitorStore", "OriginalLevelDB",
+                "SeededRandom", "SystemSupport", "TestSupport", "ToolAdvice", "monctl", "monstore-tool",
+                argumentParser, nio,
             ], path: "Tests/Integration/MonstoreToolTests"),
         .testTarget(
             name: "CephMessagesTests",

@@ -1,5 +1,6 @@
 import Foundation
 import TestSupport
+import Testing
 
 /// Runs the built `monstore-tool`.
 enum Tool {
@@ -8,6 +9,19 @@ enum Tool {
     @discardableResult
     static func run(_ arguments: String..., limit: Double = 60) throws -> ProgramResult {
         try Program.run(path, arguments, limit: limit)
+    }
+
+    static func run(_ arguments: [String]) throws -> ProgramResult { try Program.run(path, arguments) }
+
+    static func succeed(_ arguments: [String]) throws {
+        let result = try run(arguments)
+        try #require(result.status == 0, "\(result.errorText)")
+    }
+
+    static func checksums(_ store: String) throws -> Data {
+        let result = try run([store, "list-crc"])
+        try #require(result.status == 0, "\(result.errorText)")
+        return result.output
     }
 }
 

@@ -5,6 +5,7 @@ import TestSupport
 import Testing
 
 @testable import LevelDBWriter
+@testable import OriginalLevelDB
 
 /// Interrupts a rewrite at each of its file operations.
 @Suite struct CrashTests {

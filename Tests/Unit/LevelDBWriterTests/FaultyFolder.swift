@@ -4,6 +4,7 @@ import SystemPackage
 import SystemSupport
 
 @testable import LevelDBWriter
+@testable import OriginalLevelDB
 
 /// Fails a writer at one of its operations.
 final class Fault: Sendable {

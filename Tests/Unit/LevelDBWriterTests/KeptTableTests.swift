@@ -5,6 +5,8 @@ import SeededRandom
 import TestSupport
 import Testing
 
+@testable import OriginalLevelDB
+
 /// Tests that a rewrite keeps the tables that are compact already.
 @Suite struct KeptTableTests {
     private let directory: TemporaryDirectory

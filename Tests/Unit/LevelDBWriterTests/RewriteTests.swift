@@ -5,6 +5,7 @@ import TestSupport
 import Testing
 
 @testable import DatabaseReader
+@testable import OriginalLevelDB
 
 /// Tests rewrites of stores that LevelDB created.
 @Suite struct RewriteTests {
@@ -202,12 +203,5 @@ import Testing
         try DatabaseRewrite.tidy(path: path)
         #expect(try storeFiles(path) == filesInUse(path))
         try check(model, &random)
-    }
-}
-
-/// Every file's bytes.
-func contents(of path: String) throws -> [String: Data] {
-    try storeFiles(path).reduce(into: [:]) {
-        $0[$1] = try Data(contentsOf: URL(fileURLWithPath: "\(path)/\($1)"))
     }
 }

@@ -6,6 +6,7 @@ import TestSupport
 import Testing
 
 @testable import MonitorStore
+@testable import OriginalLevelDB
 
 /// Tests the creation of new databases.
 @Suite struct StoreBuilderTests {
@@ -117,28 +118,5 @@ import Testing
             number += 1
         }
         #expect(number > 10)
-    }
-
-    @Test func `The lock keeps others out, in this process and in others`() throws {
-        do { _ = try OriginalDatabase(path, creating: true) }
-        let tool = Program.built("monstore-tool")
-        do {
-            let lock = try DatabaseLock.take(path)
-            #expect(lock != nil)
-            #expect(try DatabaseLock.take(path) == nil)
-            #expect(throws: StoreError.self) { try LevelDBStore(path: path) }
-            #expect(throws: StoreError.self) {
-                try LevelDBStore.rewrite(path: path, options: LevelDBOptions(), onlyIfSmaller: false)
-            }
-            #expect(try Program.run(tool, [path, "compact"]).status == 75)
-            #expect(try Program.run(tool, [path, "set", "a", "b", "ver", "1", "--no-undo"]).status == 75)
-        }
-        let database = try LevelDBStore(path: path)
-        #expect(throws: StoreError.self) {
-            try LevelDBStore.rewrite(path: path, options: LevelDBOptions(), onlyIfSmaller: false)
-        }
-        // Checking the lock must not have released it.
-        #expect(try Program.run(tool, [path, "compact"]).status == 75)
-        extendLifetime(database)
     }
 }

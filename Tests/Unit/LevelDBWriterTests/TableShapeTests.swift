@@ -4,6 +4,7 @@ import TestSupport
 import Testing
 
 @testable import LevelDBWriter
+@testable import OriginalLevelDB
 
 /// A table of the wrong shape still reads back, but is larger or slower to search.
 @Suite struct TableShapeTests {

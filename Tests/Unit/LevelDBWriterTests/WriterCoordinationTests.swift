@@ -5,6 +5,7 @@ import TestSupport
 import Testing
 
 @testable import LevelDBWriter
+@testable import OriginalLevelDB
 
 /// A writer's lock, and the tables that it compresses and writes in the background.
 @Suite struct WriterCoordinationTests {

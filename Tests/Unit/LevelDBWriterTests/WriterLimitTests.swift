@@ -6,6 +6,7 @@ import TestSupport
 import Testing
 
 @testable import LevelDBWriter
+@testable import OriginalLevelDB
 
 /// The limits and failures at which a writer must stop without harming the database.
 @Suite struct WriterLimitTests {

@@ -4,6 +4,8 @@ import SeededRandom
 import TestSupport
 import Testing
 
+@testable import OriginalLevelDB
+
 /// Kills the tool's process at arbitrary moments.
 @Suite(.tier(.slow)) struct KillTests {
     private let directory: TemporaryDirectory
@@ -101,23 +103,5 @@ import Testing
             #expect(again.errorText.contains("give a path that does not exist yet"), "\(again.errorText)")
         }
         #expect(unfinished > 0)
-    }
-}
-
-/// The built `monstore-tool`.
-enum Tool {
-    static let path = Program.built("monstore-tool")
-
-    static func run(_ arguments: [String]) throws -> ProgramResult { try Program.run(path, arguments) }
-
-    static func succeed(_ arguments: [String]) throws {
-        let result = try run(arguments)
-        try #require(result.status == 0, "\(result.errorText)")
-    }
-
-    static func checksums(_ store: String) throws -> Data {
-        let result = try run([store, "list-crc"])
-        try #require(result.status == 0, "\(result.errorText)")
-        return result.output
     }
 }

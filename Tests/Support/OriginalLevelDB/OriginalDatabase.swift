@@ -208,6 +208,13 @@ func storeFiles(_ path: String) throws -> Set<String> {
 /// The files that the store in a directory refers to. All other files are leftovers.
 func filesInUse(_ path: String) throws -> Set<String> { try DatabaseSnapshot(path: path).namesInUse }
 
+/// Every file's bytes.
+func contents(of path: String) throws -> [String: Data] {
+    try storeFiles(path).reduce(into: [:]) {
+        $0[$1] = try Data(contentsOf: URL(fileURLWithPath: "\(path)/\($1)"))
+    }
+}
+
 extension DatabaseSnapshot {
     func entries() throws -> [Entry] {
         let cursor = makeCursor()

@@ -4,8 +4,10 @@ import SeededRandom
 import TestSupport
 import Testing
 
+@testable import OriginalLevelDB
+
 /// Tests the tool when writes fail.
-@Suite(.tier(.slow)) struct FullDiskTests {
+@Suite(.tier(.slow)) struct FailedWriteTests {
     private let directory: TemporaryDirectory
 
     init() throws { directory = try TemporaryDirectory() }
