@@ -23,6 +23,9 @@ final class ArchiveOptions {
         self.keyPath = keyPath
     }
 
+    /// The name of an option that is on the command line; nil if neither is.
+    var givenOption: String? { typed != nil ? "--at" : keyPath.map { _ in "--archive-key" } }
+
     func noteOnce(_ text: String) {
         if notes.insert(text).inserted { Terminal.note(text) }
     }

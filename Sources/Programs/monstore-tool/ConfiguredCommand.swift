@@ -7,12 +7,25 @@ protocol ConfiguredCommand: ParsableCommand {
 
 /// A command that works on one store.
 protocol StoreCommand: ConfiguredCommand {
-    var store: StoreArgument { get set }
+    associatedtype Operand: StoreOperand
+
+    var operand: Operand { get set }
 }
 
 extension StoreCommand {
+    var store: StoreArgument { StoreArgument(path: operand.path, settings: settings) }
+
     var settings: StoreSettings {
-        get { store.settings }
-        set { store.settings = newValue }
+        get { operand.settings }
+        set { operand.settings = newValue }
+    }
+
+    /// A command that ignored `--at` would act on the present state. For a backup, the command itself explains what to do.
+    func refuseOptionsOfBackups() throws {
+        guard !Operand.acceptsBackups, !store.isBackup, let option = settings.archives.givenOption else {
+            return
+        }
+        throw ValidationError(
+            "'\(Self._commandName)' works only on a monitor's store, and does not take \(option)")
     }
 }

@@ -89,6 +89,7 @@ struct MonstoreTool: ParsableCommand {
             configured.settings = arguments.store
             command = configured
         }
+        try (command as? any StoreCommand)?.refuseOptionsOfBackups()
         if var writer = command as? any StoreWritingCommand {
             writer.adoptStoreConventions()
             try writer.refuseLostLog()

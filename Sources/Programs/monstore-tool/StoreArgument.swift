@@ -1,4 +1,3 @@
-import ArgumentParser
 import ByteText
 import CephEncoding
 import ClusterArchive
@@ -11,22 +10,9 @@ import SystemSupport
 import ToolAdvice
 
 /// The store that a command works on.
-struct StoreArgument: ParsableArguments {
-    @Argument(
-        help: "a monitor's data directory, its store.db, a backup or an archive", completion: .directory)
-    var path: String
-    // `CephArguments` parses these two options, because they may appear anywhere. They are declared here for the help.
-    @Option(
-        help: ArgumentHelp(
-            "for an archive or a backup, the point in time to read: '2026-12-22 14:05', 'yesterday 18:00', 2h",
-            valueName: "time"))
-    private var at: String?
-    @Option(
-        help: ArgumentHelp(
-            "a file with the passphrase or private key of an encrypted archive or backup", valueName: "file"),
-        completion: .file())
-    private var archiveKey: String?
-    @OptionGroup var settings: StoreSettings
+struct StoreArgument {
+    let path: String
+    let settings: StoreSettings
 
     /// The data directory. Throws for a backup or an archive.
     var directory: MonitorDirectory {

@@ -42,11 +42,23 @@ import ToolAdvice
                 == "remove 'monstore-tool PATH check', and run 'monstore-tool mon.a compact'")
     }
 
+    @Test(arguments: ["--at", "--archive-key"])
+    func `a command that needs a store neither offers nor ignores the options of backups`(option: String)
+        throws
+    {
+        let directory = try TemporaryDirectory()
+        let result = try Tool.run(SmallStore.copy(in: directory), "compact", option, "2h")
+        #expect(result.status == 64)
+        #expect(result.errorText.contains("does not take \(option)"))
+        #expect(try !Tool.run("help", "compact").text.contains(option))
+        #expect(try Tool.run("help", "check").text.contains(option))
+    }
+
     /// A command without the conformance would compile, and ignore options such as `--at`.
     @Test func `every command with a store or with settings receives the settings`() {
         let commands = MonstoreTool.configuration.groupedSubcommands.flatMap(\.subcommands).map { $0.init() }
         let withSettings = commands.filter { command in
-            Mirror(reflecting: command).children.contains { ["_store", "_settings"].contains($0.label) }
+            Mirror(reflecting: command).children.contains { ["_operand", "_settings"].contains($0.label) }
         }
         #expect(withSettings.count > 30)
         #expect(withSettings.filter { !($0 is any ConfiguredCommand) }.map { "\(type(of: $0))" } == [])

@@ -27,7 +27,7 @@ struct Ask: StoreCommand {
               -n, --name NAME        reply as this monitor (default: the first one)
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @Argument(parsing: .captureForPassthrough, help: "the command, as for 'ceph'")
     var command: [String] = []
 

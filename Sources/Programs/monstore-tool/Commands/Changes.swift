@@ -17,7 +17,7 @@ struct SetKey: StoreWritingCommand {
         case file = "in"
     }
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreDirectory
     @Argument(help: "the key prefix, such as osdmap") var prefix: String
     @Argument(help: "the key within the prefix, such as last_committed") var key: String
     @Argument(help: "'ver' for a version number, 'in' for a file") var kind: Kind
@@ -45,7 +45,7 @@ struct SetKey: StoreWritingCommand {
 struct Remove: StoreWritingCommand {
     static let configuration = CommandConfiguration(commandName: "rm", abstract: "Removes a key.")
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreDirectory
     @Argument(help: "the key prefix, such as osdmap") var prefix: String
     @Argument(help: "the key within the prefix, such as last_committed") var key: String
     @OptionGroup var undo: UndoOption
@@ -67,7 +67,7 @@ struct RemovePrefix: StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "rm-prefix", abstract: "Removes all keys with a prefix.")
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreDirectory
     @Argument(help: "the key prefix, such as osdmap") var prefix: String
     @OptionGroup var undo: UndoOption
 
@@ -95,7 +95,7 @@ struct RandomGen: StoreWritingCommand {
         abstract: "Writes random keys for testing. Never use it on a production store.",
         discussion: "Keys are numbered. Transactions use the prefixes a to z in turn.")
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreDirectory
     @Option(name: [.customShort("k"), .long], help: "keys per transaction") var numKeys: Int =
         200
     @Option(name: .shortAndLong, help: "size of each value in bytes") var size: Int = 1024

@@ -24,7 +24,7 @@ struct Check: StoreCommand {
             Exit status: 0 clean, 1 warnings only, 65 errors.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @OptionGroup var format: FormatOption
 
     func run() throws {

@@ -15,7 +15,7 @@ struct Compact: StoreWritingCommand {
             disk without any free space. No data is lost if the command is killed; run it again to finish.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreDirectory
     @Option(
         help: ArgumentHelp(
             "a directory on another disk, used if the store's disk is too full", valueName: "dir"),
@@ -60,7 +60,7 @@ struct CompactPrefix: StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "compact-prefix", abstract: "Compacts the keys with one prefix.")
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreDirectory
     @Argument(help: "the key prefix, such as osdmap") var prefix: String
     @OptionGroup var format: FormatOption
 
@@ -76,7 +76,7 @@ struct CompactRange: StoreWritingCommand {
     static let configuration = CommandConfiguration(
         commandName: "compact-range", abstract: "Compacts the keys of a prefix from START to END.")
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreDirectory
     @Argument(help: "the key prefix, such as osdmap") var prefix: String
     @Argument(help: "the first key") var start: String
     @Argument(help: "the last key") var end: String

@@ -21,7 +21,7 @@ struct Convert: StoreWritingCommand {
             An interrupted conversion leaves a complete store. Run the command again.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreDirectory
     @Option(help: ArgumentHelp("rocksdb or leveldb", valueName: "engine")) var to: String
     @Option(
         help: ArgumentHelp("write a new data directory and leave the store unchanged", valueName: "dir"))

@@ -17,7 +17,7 @@ struct DestructiveRepair: StoreWritingCommand {
             'repair' recovers more, and writes to a copy.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreDirectory
     @OptionGroup var format: FormatOption
 
     var recordsLosses: Bool { true }

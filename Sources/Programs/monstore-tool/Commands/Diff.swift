@@ -19,7 +19,7 @@ struct Diff: StoreCommand {
             earlier full map and the incrementals.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @Argument(help: "\(MapVersions.maps.joined(separator: ", ")); crushmap uses osdmap epochs")
     var map: String
     @Argument(help: "the older version") var old: UInt64?

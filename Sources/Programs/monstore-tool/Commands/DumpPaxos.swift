@@ -21,7 +21,7 @@ struct DumpPaxos: StoreCommand {
             with their Paxos versions.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @OptionGroup var selection: KeySelectionArguments
     @Option(name: .shortAndLong, help: "first version (default: first_committed)") var start: UInt64?
     @Option(name: .shortAndLong, help: "last version") var end: UInt64 = .max

@@ -25,7 +25,7 @@ struct Get: StoreCommand {
             'dump-keys' lists the keys, and 'dump-paxos osdmap/12' shows the Paxos version that wrote one.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @Argument(help: "a map name; or a prefix and a key, optionally with 'out FILE' to save the value")
     var words: [String]
     @Option(name: .shortAndLong, help: "version of the map (default: last committed)")

@@ -12,7 +12,7 @@ struct Histogram: StoreCommand {
             size of each prefix more clearly.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @Argument(help: "count only the keys with this prefix") var prefix: String?
 
     func run() throws {

@@ -25,7 +25,7 @@ struct History: StoreCommand {
             commands that changed one object.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @Option(
         name: .long, parsing: .singleValue,
         help: "only this service; may be repeated: \(StoreHistory.services.joined(separator: ", "))")

@@ -15,7 +15,7 @@ struct DumpKeys: StoreCommand {
             'dump' adds the values, and 'dump-paxos' shows the transactions that wrote them.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @OptionGroup var selection: KeySelectionArguments
     @OptionGroup var format: FormatOption
 
@@ -29,7 +29,7 @@ struct List: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "list", abstract: "Lists all keys, or those with one prefix, URL-escaped.")
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @OptionGroup var selection: KeySelectionArguments
     @OptionGroup var format: FormatOption
 
@@ -43,7 +43,7 @@ struct ListCRC: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "list-crc", abstract: "Lists keys with a checksum of prefix, key and value.")
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @OptionGroup var selection: KeySelectionArguments
     @OptionGroup var format: FormatOption
 
@@ -64,7 +64,7 @@ struct Dump: StoreCommand {
             'dump-paxos osdmap/12' shows the Paxos version that wrote a key.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @OptionGroup var selection: KeySelectionArguments
     @Flag(help: "show each value of a known type as a decoded record") var decode = false
     @OptionGroup var format: FormatOption
@@ -80,7 +80,7 @@ struct StoreCRC: StoreCommand {
         commandName: "store-crc",
         abstract: "Prints a checksum of the store, and writes each key's checksum to a file.")
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @Argument(help: "output file for the keys and their checksums") var out: String
     @OptionGroup var format: FormatOption
 

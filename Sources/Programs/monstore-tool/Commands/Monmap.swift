@@ -33,7 +33,7 @@ struct Monmap: StoreWritingCommand {
             The old database is kept next to the new one, and --undo restores it byte for byte.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @Option(help: ArgumentHelp("keep only these monitors", valueName: "a,b"))
     var only: String?
     @Option(help: ArgumentHelp("remove these monitors", valueName: "a,b"))

@@ -22,7 +22,7 @@ struct Plan: StoreCommand {
             \(PlanRequest.help)
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @Argument(parsing: .captureForPassthrough, help: "the command, as for 'ceph'")
     var command: [String] = []
 

@@ -24,9 +24,9 @@ struct Rebuild: StoreWritingCommand {
             file systems are lost; 'rescue' recovers more. The new monmap comes from --monmap, or from \
             the monitors in ceph.conf (-c, CEPH_CONF or /etc/ceph/ceph.conf) with the names in --mon-ids. \
             Its release and ciphers follow from the OSD maps and the keys.
-            """, shouldDisplay: false)
+            """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreDirectory
     @Option(help: "a keyring with the keys of mon. and client.admin") var keyring: String?
     @Option(
         parsing: .upToNextOption, help: "monitor names, in the order of their addresses (default: a b c …)")
@@ -99,7 +99,7 @@ struct RewriteCrush: StoreWritingCommand {
             A single monitor ignores such proposals, so use --commit in a single-monitor cluster.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreDirectory
     @Option(help: "file with the good CRUSH map (default: that of the good epoch)") var crush: String?
     @Option(parsing: .unconditional, help: "last good epoch; -N counts back from the newest")
     var goodEpoch: Int64 = -1

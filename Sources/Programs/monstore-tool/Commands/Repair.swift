@@ -31,7 +31,7 @@ struct Repair: StoreWritingCommand {
             Exit status: as for 'check' on the copy.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreDirectory
     @Option(help: ArgumentHelp("directory for the repaired copy (default: PATH.repaired)", valueName: "dir"))
     var into: String?
     @Flag(

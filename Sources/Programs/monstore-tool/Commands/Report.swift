@@ -28,7 +28,7 @@ struct Report: StoreCommand {
             For an archive of 'monctl follow', --listen serves a page with a timeline until you press Ctrl-C.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @Option(
         help: ArgumentHelp("print the page; the file is optional, and the same as -o FILE", valueName: "file")
     )

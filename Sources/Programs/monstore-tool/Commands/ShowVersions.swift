@@ -7,7 +7,7 @@ struct ShowVersions: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "show-versions", abstract: "Prints the first and last committed version of a service.")
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @Argument(help: "monmap, osdmap, mdsmap, auth, logm, …") var service: String?
     @Option(help: "the service, in the syntax of ceph-monstore-tool") var mapType: String?
     @OptionGroup var format: FormatOption

@@ -11,7 +11,7 @@ struct Exists: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "exists", abstract: "Tests whether a key, or any key with a prefix, exists.")
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @Argument(help: "the key prefix, such as osdmap") var prefix: String
     @Argument(help: "the key within the prefix, such as last_committed") var key: String = ""
     @OptionGroup var format: FormatOption
@@ -53,7 +53,7 @@ struct CRC: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "crc", abstract: "Prints the checksum of a value.")
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @Argument(help: "the key prefix, such as osdmap") var prefix: String
     @Argument(help: "the key within the prefix, such as last_committed") var key: String
     @OptionGroup var format: FormatOption
@@ -87,7 +87,7 @@ struct GetSize: StoreCommand {
         commandName: "get-size",
         abstract: "Prints the size of the database files, and optionally of one value.")
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @Argument(help: "the key prefix, such as osdmap") var prefix: String?
     @Argument(help: "the key within the prefix, such as last_committed") var key: String?
     @OptionGroup var format: FormatOption

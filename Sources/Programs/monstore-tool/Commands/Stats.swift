@@ -10,7 +10,7 @@ struct Stats: StoreCommand {
             for levels, tables, logs and sizes, or 'summary' for an overview.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @OptionGroup var format: FormatOption
 
     func run() throws {

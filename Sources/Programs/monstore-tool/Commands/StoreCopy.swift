@@ -20,7 +20,7 @@ struct StoreCopy: StoreWritingCommand {
             running: the copy is a consistent snapshot.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreDirectory
     @Argument(help: "a new path or an empty directory") var target: String
     @Argument(help: "keys per transaction") var keysPerTransaction: Int = 128
     @Argument(help: "leveldb or rocksdb (default: same as the source)") var backend: String?

@@ -14,7 +14,7 @@ struct Summary: StoreCommand {
             database, and cannot see those in a ceph.conf.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @OptionGroup var format: FormatOption
 
     func run() throws {

@@ -11,7 +11,7 @@ struct DumpTrace: StoreCommand {
     static let configuration = CommandConfiguration(
         commandName: "dump-trace", abstract: "Prints the transactions in a trace file.")
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreDirectory
     @Argument(help: "the trace file") var file: String
     @Option(name: .shortAndLong, help: "first transaction") var start: UInt64 = 0
     @Option(name: .shortAndLong, help: "stop before this transaction") var end: UInt64 = .max
@@ -58,7 +58,7 @@ struct ReplayTrace: StoreWritingCommand {
         commandName: "replay-trace", abstract: "Applies the transactions of a trace file.",
         discussion: "To undo a command that was killed, replay the file undo-N.trace.part that it left.")
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreDirectory
     @Argument(help: "the trace file") var file: String
     @Option(name: .shortAndLong, help: "number of times to replay the trace") var numReplays: Int = 1
     @OptionGroup var undo: UndoOption

@@ -30,7 +30,7 @@ struct BlameCommand: StoreCommand {
             'config set' and 'config-key set', so only their sender is known. A time with '~' is estimated from nearby commits.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @Argument(help: "pool rbd size, config osd debug_ms, auth client.nova, …") var what: [String]
     @Option(help: ArgumentHelp("show this many changes of each field", valueName: "count")) var last = 3
     @OptionGroup var format: FormatOption

@@ -101,9 +101,7 @@ struct EarlierState {
             return try store.state(at: text)
         }
         if BackupStore.canOpen(text) { return try store.settings.snapshots.open(file: text, salvaging: true) }
-        var old = StoreArgument()
-        old.path = text
-        old.settings = store.settings
+        let old = StoreArgument(path: text, settings: store.settings)
         let (reader, warning) = try old.openSalvaging(scratch)
         if let warning { Terminal.note(warning) }
         return reader

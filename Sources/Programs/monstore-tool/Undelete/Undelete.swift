@@ -37,7 +37,7 @@ struct Undelete: StoreCommand {
             commands do. If a pool was removed, act immediately: OSDs are deleting its objects, and the output explains how to save the rest.
             """)
 
-    @OptionGroup var store: StoreArgument
+    @OptionGroup var operand: StoreOrBackup
     @Argument(help: "the object to restore, as the list names it") var what: [String] = []
     @Option(
         help: ArgumentHelp("an older store or backup, or a time in the archive or backup", valueName: "old"),
