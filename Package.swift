@@ -156,7 +156,7 @@ let package = Package(
             dependencies: [
                 "ByteText", "CephCluster", "CephCommon", "CephEncoding", "CephPlacement", "CephTypes",
                 "ClusterFounding", "DatabaseReader", "MonitorStore", "StoreCompaction", "StoreContents",
-                "SystemSupport", "ToolAdvice", nio,
+                "SystemSupport", "ToolAdvice", nio, system,
             ], path: "Sources/Store/StoreCheck"),
         .target(
             name: "StoreEditing",

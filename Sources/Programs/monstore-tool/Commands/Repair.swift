@@ -95,10 +95,21 @@ struct Repair: StoreWritingCommand {
         let target = into ?? path + ".repaired"
         try output.line("copying \(path) to \(target)")
         try output.flush()
-        let salvaged = try writing(to: target) { try copy(directory, to: target, before, &output) }
-        let (report, lost) = try writing(to: target) { try repair(target, of: directory, salvaged, &output) }
-        try StoreAccess(ofDatabase: directory.database)
-            .replace(RepairedCopy.originFile(in: MonitorDirectory(path: target)), with: Array(origin.utf8))
+        let writer = RepairWriter(
+            original: directory, target: target, isDataDirectory: store.isDataDirectory(directory),
+            options: settings.options)
+        let (copier, salvaged) = try writing(to: target) {
+            try writer.copy(needsSalvage: before.needsSalvage)
+        }
+        copier.noteExpansion(of: writer.database)
+        for part in salvaged?.lostParts ?? [] { try output.line("corrupt: \(part)") }
+        let (report, lost) = try writing(to: target) {
+            try writer.repair(salvaged, start: { try Monitor.tryStart(on: $0) }) { line in
+                try output.line(line)
+                try output.flush()
+            }
+        }
+        try writer.recordOrigin(origin)
         for line in lost { try output.line("lost: \(line)") }
         try report.write(path: target, seconds: (ContinuousClock.now - began) / .seconds(1), to: &output)
         try output.flush()
@@ -150,45 +161,6 @@ struct Repair: StoreWritingCommand {
         Terminal.note(message)
     }
 
-    /// - Returns: the salvaged store if database files are corrupt, otherwise nil.
-    private func copy(
-        _ directory: MonitorDirectory, to target: String, _ report: CheckReport, _ output: inout Output
-    ) throws -> SalvagedStore? {
-        let salvaged = try report.needsSalvage ? SalvagedStore.whileClosed(directory.database) : nil
-        let cursor = try salvaged?.makeCursor() ?? SnapshotStore(path: directory.database).makeCursor()
-        let engine = StoreChecker.SmallFiles(directory).detectedEngine ?? directory.engine
-        let isDataDirectory = store.isDataDirectory(directory)
-        var copier = StoreCopier(engine: engine, options: settings.options)
-        try copier.copy(directory, cursor, isDataDirectory: isDataDirectory, to: target)
-        copier.noteExpansion(of: isDataDirectory ? "\(target)/store.db" : target)
-        for part in salvaged?.lostParts ?? [] { try output.line("corrupt: \(part)") }
-        return salvaged
-    }
-
-    private func repair(
-        _ target: String, of original: MonitorDirectory, _ salvaged: SalvagedStore?, _ output: inout Output
-    ) throws -> (CheckReport, lost: [String]) {
-        let copy = try MonitorDirectory(path: target)
-        let database = try copy.open(options: settings.options)
-        if store.isDataDirectory(original) {
-            for repair in try StoreChecker.SmallFiles(original).repairs(for: database) {
-                try output.line(repair.description)
-                try repair.apply(in: target)
-            }
-        }
-        try RepairDoubts.record(salvaged?.gaps ?? [], of: original, in: database)
-        var repairer = StoreRepairer(
-            database, files: StoreChecker.SmallFiles(copy), start: { try Monitor.tryStart(on: $0) },
-            mayBeOld: { salvaged?.mayBeOld($0) ?? false })
-        let report = try repairer.run(
-            apply: { try database.apply($0) },
-            log: { line in
-                try output.line(line)
-                try output.flush()
-            })
-        return (report, try repairer.lost(of: salvaged?.lostKeys ?? [], after: report))
-    }
-
     private func writeNextSteps(
         _ path: String, _ target: String, _ report: CheckReport, isIntact: Bool, _ output: inout Output
     ) throws {
@@ -219,31 +191,5 @@ struct Repair: StoreWritingCommand {
         let command = ToolCommand.useRepairedCopy.on(path, with: target)
         let purpose = report.isClean ? "to use the copy" : "to use the copy in spite of its errors"
         try output.line("\(purpose), keep the monitor stopped and run: \(command)")
-    }
-}
-
-extension FileRepair {
-    /// Applies the change durably to a copy of a data directory.
-    fileprivate func apply(in directory: String) throws {
-        let path = "\(directory)/\(name)"
-        if let line {
-            var file = try Output(path: path)
-            try file.line(line)
-            try file.finish()
-        } else {
-            try FileSystem.remove(path)
-        }
-        try MonitorDirectory.sync(path: directory)
-    }
-}
-
-extension SalvagedStore {
-    /// Salvages a database that no process has open. A writer's partial changes would look like corruption.
-    static func whileClosed(_ database: String) throws -> SalvagedStore {
-        if let holder = try StoreHolder.find(of: database) {
-            throw StoreError(
-                .locked, "\(database) is in use by \(holder); stop the monitor first, or repair a copy")
-        }
-        return try SalvagedStore(path: database)
     }
 }

@@ -33,7 +33,7 @@ package struct RepairedCopy {
     }
 
     /// The file in a copy with the ``DatabaseDirectory/fingerprint(of:)`` that the original had before the repair read it.
-    package static func originFile(in copy: MonitorDirectory) -> String {
+    static func originFile(in copy: MonitorDirectory) -> String {
         "\(copy.path ?? copy.database)/repaired_from"
     }
 
