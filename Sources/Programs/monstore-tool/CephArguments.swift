@@ -15,6 +15,7 @@ struct CephArguments {
     private(set) var normalized: [String] = []
     private(set) var store = StoreSettings()
     private(set) var output: OutputOption?
+    private(set) var isQuiet = false
 
     /// ceph-monstore-tool's names for commands that ceph-kvstore-tool also has.
     private static let otherNames = ["get-key": "get", "remove-key": "rm"]
@@ -96,7 +97,7 @@ struct CephArguments {
             return next
         }
         switch name {
-        case "quiet" where given == nil: Terminal.isQuiet = true
+        case "quiet" where given == nil: isQuiet = true
         // This tool never fetches configuration from the monitors.
         case "no_mon_config" where given == nil: break
         case "mon_store_path": path = try value()

@@ -78,6 +78,7 @@ struct MonstoreTool: ParsableCommand {
     }
 
     private static func run(_ arguments: CephArguments) throws {
+        Terminal.isQuiet = arguments.isQuiet
         for name in arguments.store.options.rocksdb.settingsWithoutEffect {
             Terminal.note("ignoring \(name) in --mon_rocksdb_options, so that ceph-mon can read the store")
         }
