@@ -91,20 +91,26 @@ extension EntityAddress: CephCodable {
             socket.encode(storageInto: &encoder)
             return
         }
+        let features = encoder.features
+        encoder.buffer.append(upTo: Self.largestEncodedSize) { write(to: &$0, features: features) }
+    }
+
+    /// The free space that ``write(to:features:)`` needs.
+    static let largestEncodedSize = 19 + SocketAddress.largestWireSize
+
+    /// Writes the encoding for peers with `msgAddr2`: the marker, the envelope (version, compat, length) and the body.
+    @inline(__always)
+    func write(to bytes: inout OutputRawSpan, features: CephFeatures) {
         // The type `any`, which stands for both protocols, did not exist before Nautilus.
-        let isOld = !encoder.features.contains(.serverNautilus) && rawKind == Kind.any.rawValue
-        let kind = isOld ? Kind.legacy.rawValue : rawKind
-        // Write the marker, the envelope (version, compat, length) and the body in one append.
-        let socketSize = socket.wireSize
-        encoder.buffer.append(upTo: 19 + SocketAddress.largestWireSize) { bytes in
-            bytes.append(1)
-            bytes.append(littleEndian: UInt16(0x0101))
-            bytes.append(littleEndian: UInt32(12 + socketSize))
-            bytes.append(littleEndian: kind)
-            bytes.append(littleEndian: nonce)
-            bytes.append(littleEndian: UInt32(socketSize))
-            socket.write(to: &bytes)
-        }
+        let isOld = !features.contains(.serverNautilus) && rawKind == Kind.any.rawValue
+        let socketSize = UInt32(socket.wireSize)
+        bytes.append(1)
+        bytes.append(littleEndian: UInt16(0x0101))
+        bytes.append(littleEndian: 12 + socketSize)
+        bytes.append(littleEndian: isOld ? Kind.legacy.rawValue : rawKind)
+        bytes.append(littleEndian: nonce)
+        bytes.append(littleEndian: socketSize)
+        socket.write(to: &bytes)
     }
 }
 

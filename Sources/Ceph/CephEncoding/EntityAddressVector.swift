@@ -33,11 +33,13 @@ extension EntityAddressVector: CephCodable {
     }
 
     public func encode(into encoder: inout CephEncoder) {
-        if encoder.features.contains(.msgAddr2) {
-            encoder.integer(UInt8(2))
-            encoder.encode(addresses)
-        } else {
-            encoder.encode(legacy ?? EntityAddress())
+        let features = encoder.features
+        guard features.contains(.msgAddr2) else { return encoder.encode(legacy ?? EntityAddress()) }
+        // An osdmap has four vectors for each OSD, so each is written in one append.
+        encoder.buffer.append(upTo: 5 + addresses.count * EntityAddress.largestEncodedSize) { bytes in
+            bytes.append(2)
+            bytes.append(littleEndian: UInt32(addresses.count))
+            for address in addresses { address.write(to: &bytes, features: features) }
         }
     }
 }
