@@ -1,6 +1,5 @@
 import DatabaseReader
 import Foundation
-import SeededRandom
 import TestSupport
 import Testing
 
@@ -23,68 +22,42 @@ import Testing
         expected = try Tool.checksums(original)
     }
 
-    /// Runs the tool and kills it after a delay.
-    /// - Returns: whether it was still running.
-    private func kill(_ arguments: [String], after delay: Double) throws -> Bool {
-        let process = Process()
-        process.executableURL = URL(fileURLWithPath: Tool.path)
-        process.arguments = arguments
-        for stream in [\Process.standardInput, \.standardOutput, \.standardError] {
-            process[keyPath: stream] = FileHandle.nullDevice
-        }
-        try process.run()
-        usleep(UInt32(delay * 1_000_000))
-        Foundation.kill(process.processIdentifier, SIGKILL)
-        return process.waitForEnd() == 128 + SIGKILL
-    }
-
-    private func duration(of body: () throws -> Void) rethrows -> Double {
-        try ContinuousClock().measure(body) / .seconds(1)
-    }
-
     @Test(.ownThreads)
     func `A compaction may be killed at any moment`() throws {
         #expect(expected.count > 50_000)
-        var random = SeededRandom(seed: 50)
         let store = "\(directory.path)/store"
-        _ = try directory.copy(of: original, as: "store")
-        let usual = try duration { try Tool.succeed([store, "compact"]) }
-        var killed = 0
+        let database = "\(store)/store.db"
+        var killer = ToolKiller(seed: 50)
         var withLeftovers = 0
-        var round = 0
-        while killed < 40 && round < 100 {
-            defer { round += 1 }
-            // Test both fresh stores and stores left by several kills.
-            if round % 5 == 0 {
-                try FileManager.default.removeItem(atPath: store)
-                _ = try directory.copy(of: original, as: "store")
-            }
-            let delay = Double.random(in: 0...usual, using: &random)
-            if try kill([store, "compact"], after: delay) { killed += 1 }
-            let database = "\(store)/store.db"
-            if try storeFiles(database) != filesInUse(database) { withLeftovers += 1 }
-            #expect(try Tool.checksums(store) == expected)
-            if round % 5 == 4 {
-                try Tool.succeed([store, "compact"])
-                #expect(try storeFiles(database) == filesInUse(database))
+        while killer.kills < 40 || withLeftovers < 5 {
+            try #require(killer.runs < 1000, "killed \(killer.kills), left files \(withLeftovers) times")
+            _ = try directory.copy(of: original, as: "store")
+            // A compaction also meets what earlier kills have left. After a complete one, it has nothing to do.
+            for _ in 0..<5 {
+                let wasKilled = try killer.run([store, "compact"])
+                if try storeFiles(database) != filesInUse(database) { withLeftovers += 1 }
                 #expect(try Tool.checksums(store) == expected)
-                #expect(try OriginalDatabase(database).entries().count == 5200)
+                if !wasKilled { break }
             }
+            try Tool.succeed([store, "compact"])
+            #expect(try storeFiles(database) == filesInUse(database))
+            #expect(try Tool.checksums(store) == expected)
+            #expect(try OriginalDatabase(database).entries().count == 5200)
+            try FileManager.default.removeItem(atPath: store)
         }
-        #expect(killed >= 40 && withLeftovers >= 5, "killed \(killed), left files \(withLeftovers) times")
     }
 
     @Test(.ownThreads)
     func `A killed copy is either intact or not recognized as a store`() throws {
-        var random = SeededRandom(seed: 51)
         let target = "\(directory.path)/copy"
-        let usual = try duration { try Tool.succeed([original, "store-copy", target]) }
+        try Tool.succeed([original, "store-copy", target])
         #expect(try Tool.checksums(target) == expected)
+        var killer = ToolKiller(seed: 51)
         var unfinished = 0
-        for _ in 0..<20 {
+        while killer.kills < 20 || unfinished == 0 {
+            try #require(killer.runs < 1000, "none of \(killer.kills) kills has left an unfinished copy")
             try? FileManager.default.removeItem(atPath: target)
-            let delay = Double.random(in: 0...usual, using: &random)
-            _ = try kill([original, "store-copy", target], after: delay)
+            _ = try killer.run([original, "store-copy", target])
             guard FileManager.default.fileExists(atPath: target) else { continue }
             if FileManager.default.fileExists(atPath: "\(target)/store.db/CURRENT") {
                 #expect(try Tool.checksums(target) == expected)
@@ -102,6 +75,5 @@ import Testing
             #expect(again.status == 74)
             #expect(again.errorText.contains("give a path that does not exist yet"), "\(again.errorText)")
         }
-        #expect(unfinished > 0)
     }
 }
