@@ -25,17 +25,25 @@ struct Follow: AsyncParsableCommand {
               monstore-tool /var/lib/ceph-archive history --since 30d --audit
             """)
 
+    private static let defaults = (keep: "7d", hourly: "30d", daily: "366d")
+
     @ParentCommand var monctl: Monctl
     @Argument(help: "The archive directory. It is created if necessary.")
     var archive: String
-    @Option(help: ArgumentHelp("How long every state is kept: 12h, 7d, 4w.", valueName: "duration"))
-    var keep = "7d"
-    @Option(help: ArgumentHelp("The age up to which one state per hour is kept.", valueName: "duration"))
-    var keepHourly = "30d"
     @Option(
         help: ArgumentHelp(
-            "The age up to which one state per day is kept. Events are kept forever.", valueName: "duration"))
-    var keepDaily = "366d"
+            "How long every state is kept: 12h, 7d, 4w. (default: \(defaults.keep))", valueName: "duration"))
+    var keep: String?
+    @Option(
+        help: ArgumentHelp(
+            "The age up to which one state per hour is kept. (default: \(defaults.hourly))",
+            valueName: "duration"))
+    var keepHourly: String?
+    @Option(
+        help: ArgumentHelp(
+            "The age up to which one state per day is kept. Events are kept forever. (default: \(defaults.daily))",
+            valueName: "duration"))
+    var keepDaily: String?
 
     @Option(
         help: ArgumentHelp(
@@ -68,6 +76,20 @@ struct Follow: AsyncParsableCommand {
             valueName: "url"))
     var webhook: String?
 
+    func validate() throws {
+        guard !recipient.isEmpty, archiveKey == nil else { return }
+        guard listen == nil, webhook == nil, webhookFile == nil else {
+            throw ValidationError(
+                "--listen and a webhook must read the archive, which only its recipients can; remove --recipient"
+            )
+        }
+        guard keep == nil, keepHourly == nil, keepDaily == nil else {
+            throw ValidationError(
+                "with --recipient, the follower cannot read the archive to remove old states; "
+                    + "remove --keep, --keep-hourly and --keep-daily, or use --archive-key instead")
+        }
+    }
+
     private func readWebhook() throws -> Webhook? {
         guard webhook == nil || webhookFile == nil else {
             throw ValidationError("--webhook and --webhook-file exclude each other; remove one")
@@ -97,11 +119,6 @@ struct Follow: AsyncParsableCommand {
     private func startWatch(_ secret: ArchiveKeys.Secret?) async throws -> ArchiveWatch? {
         let receiver = try readWebhook()
         guard listen != nil || receiver != nil else { return nil }
-        guard secret != nil || recipient.isEmpty else {
-            throw ValidationError(
-                "--listen and a webhook must read the archive, which only its recipients can; remove --recipient"
-            )
-        }
         var settings = ArchiveWatch.Settings(archive: ArchiveLocation(archive, secret))
         settings.isPublic = statusPage
         settings.address = try listen.map { text in
@@ -127,7 +144,9 @@ struct Follow: AsyncParsableCommand {
         // By default, malloc keeps freed frames in the arena of each thread that has used one, long after the daily copy.
         _ = mallopt(M_MMAP_THRESHOLD, 4 << 20)
         let cluster = try monctl.connection.clientConfiguration(as: "mon.")
-        let keeping = try RetentionPolicy(keep: keep, hourly: keepHourly, daily: keepDaily)
+        let keeping = try RetentionPolicy(
+            keep: keep ?? Self.defaults.keep, hourly: keepHourly ?? Self.defaults.hourly,
+            daily: keepDaily ?? Self.defaults.daily)
         let secret = try archiveKey.map { ArchiveKeys.Secret(contents: try FileBytes.read($0)) }
         let writer = try ArchiveWriter(
             path: archive, secret: secret, recipients: recipient.map(FileBytes.read))

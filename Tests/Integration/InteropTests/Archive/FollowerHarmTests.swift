@@ -97,6 +97,19 @@ struct FollowerHarmTests {
         #expect(try Archive(path: archive).gaps().isEmpty)
     }
 
+    @Test(arguments: [
+        ["--keep", "7d"], ["--keep-hourly", "7d"], ["--keep-daily", "7d"], ["--listen", "127.0.0.1:0"],
+    ])
+    func `A follower that cannot read its archive refuses the options that must read it`(option: [String])
+        throws
+    {
+        let follow = ["follow", "/nowhere/archive", "--recipient", "/nowhere/operator.pem"]
+        let result = try Program.run(
+            Program.built("monctl"), ["-c", "/dev/null", "-m", "127.0.0.1:1"] + follow + option)
+        #expect(result.status == 64)
+        #expect(result.errorText.contains(option[0]), "\(result.errorText)")
+    }
+
     @Test func `Unusual names and values are restored by the printed commands`() throws {
         let (old, new) = ("\(cluster.directory.path)/old", "\(cluster.directory.path)/new")
         let environment = ["CEPH_ARGS": "-c \(cluster.configuration)"]
