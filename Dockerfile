@@ -40,7 +40,7 @@ COPY deploy/container/entrypoint deploy/container/healthcheck /usr/bin/
 # The tools take a mounted ceph.conf, or else the one that the entrypoint writes.
 ENV CEPH_CONF=/etc/ceph/ceph.conf,/var/lib/ceph/ceph.conf
 ARG SOURCE_COMMIT=unknown
-LABEL org.opencontainers.image.version=0.11.0 org.opencontainers.image.revision=$SOURCE_COMMIT
+LABEL org.opencontainers.image.version=0.12.0 org.opencontainers.image.revision=$SOURCE_COMMIT
 USER ceph
 VOLUME /var/lib/ceph
 EXPOSE 3300 6789 9293

@@ -1,7 +1,7 @@
 /// What a program was built from.
 package enum BuildIdentity {
     /// The version of this project's programs and packages; see `docs/compatibility.md`.
-    package static let version = "0.11.0"
+    package static let version = "0.12.0"
 
     /// The version and the output of `tools/lib/commit`, such as `0.10.0 (commit 23a7255b90c1-modified)`.
     ///
