@@ -14,8 +14,8 @@ package struct QuorumTerms {
     package var mode = QuorumMode.heartbeats
     /// The features that the monmap adopts without a command. Only the leader knows them.
     package var automaticFeatures = MonFeatures()
-    /// Whether every member has announced ``MonitorProgram/renewalsKey``. Only the leader knows this.
-    package var keepsBlocklistRenewals = false
+    /// Whether every member has announced ``MonitorProgram/renewalsKey``. Nil without the votes: on a peon, and offline.
+    package var keepsBlocklistRenewals: Bool?
 
     package init(
         features: CephFeatures, monFeatures: MonFeatures, release: CephRelease, newestRelease: CephRelease

@@ -70,6 +70,14 @@ import Testing
         #expect(entries(of: monitor) == 0)
     }
 
+    @Test func `the store of a monitor lists the same expiry as the monitor`() throws {
+        let (monitor, environment) = try TestEnvironment.newCluster()
+        for seconds in [20.0, 200] { _ = try monitor.ask("osd blocklist", Self.entry(seconds: seconds)) }
+        let offline = try Monitor.offline(store: environment.store, name: nil, now: UTime())
+        let reply = try #require(offline.answer(CommandArguments(prefix: "osd blocklist ls")))
+        #expect(try reply.output == monitor.ask("osd blocklist ls").output)
+    }
+
     @Test func `the history names a renewal`() throws {
         let (monitor, environment) = try TestEnvironment.newCluster()
         for seconds in [20.0, 200] { _ = try monitor.ask("osd blocklist", Self.entry(seconds: seconds)) }

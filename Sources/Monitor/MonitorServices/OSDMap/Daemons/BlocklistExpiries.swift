@@ -70,10 +70,12 @@ final class BlocklistExpiries: OSDMapComponent {
         pending.newBlocklist[address] ?? pending.newRangeBlocklist[address]
     }
 
-    /// The leader knows the members from their votes. Every other monitor counts with its last report, also one that is down.
+    /// An elected leader knows the members from their votes. Every other monitor counts with its last report, also one that
+    /// is down.
     private var allMonitorsKeepRenewals: Bool {
-        let voters = context.quorum.isLeader ? context.quorum.members : []
-        guard voters.isEmpty || context.quorum.terms.keepsBlocklistRenewals else { return false }
+        let votesAgree = context.quorum.terms.keepsBlocklistRenewals
+        guard votesAgree != false else { return false }
+        let voters = votesAgree == nil ? [] : context.quorum.members
         let others = context.monmap.ranks.indices.filter { !voters.contains($0) }
         guard let reports = try? MonitorMetadata.stored(in: store).monitors else { return false }
         return others.allSatisfy { reports[Int32(clamping: $0)]?[MonitorProgram.renewalsKey] != nil }
