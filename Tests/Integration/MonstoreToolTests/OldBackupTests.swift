@@ -4,33 +4,23 @@ import Testing
 
 /// The last backup of version 1, and an archive with an outage, as commit a081f16 wrote them (`Fixtures/compatibility`).
 @Suite struct OldBackupTests {
-    private let directory: TemporaryDirectory
-    private var sample: String { "\(directory.path)/a081f16" }
+    private let sample: OldSample
 
-    init() throws {
-        directory = try TemporaryDirectory()
-        let packed = "\(Fixtures.directory)/compatibility/a081f16.tar.gz"
-        let unpacked = try Program.run("tar", ["-xzf", packed, "-C", directory.path])
-        try #require(unpacked.status == 0, "\(unpacked.errorText)")
-    }
-
-    private func text(of name: String) throws -> String {
-        try String(contentsOfFile: "\(sample)/\(name)", encoding: .utf8)
-    }
+    init() throws { sample = try OldSample(commit: "a081f16") }
 
     private func run(_ name: String, _ words: String...) throws -> ProgramResult {
         try Program.run(
             Program.built("monstore-tool"),
-            ["\(sample)/\(name)", "--archive-key", "\(sample)/whole.key"] + words)
+            ["\(sample.path)/\(name)", "--archive-key", "\(sample.path)/whole.key"] + words)
     }
 
     @Test(arguments: ["backup", "archive"])
     func `The newest state has every key and value that it had`(name: String) throws {
-        #expect(try run(name, "list-crc").text == text(of: "\(name).txt"))
+        #expect(try run(name, "list-crc").text == sample.text(of: "\(name).txt"))
     }
 
     @Test func `The quorum during an outage is reported as unknown`() throws {
-        let time = try text(of: "outage").trimmingCharacters(in: .newlines)
+        let time = try sample.text(of: "outage").trimmingCharacters(in: .newlines)
         let result = try run("archive", "ask", "--at", time, "status", "-f", "json")
         #expect(result.errorText.contains("quorum and health are UNKNOWN"))
         let status = try JSONSerialization.jsonObject(with: Data(result.text.utf8)) as? [String: Any]
