@@ -38,6 +38,10 @@ import Testing
         #expect(result.remark?.hasPrefix("a new one is generated") == true)
     }
 
+    @Test func `a key that no source has is announced as new`() {
+        #expect(choice([], isCurrent: true).remark?.hasPrefix("a new one is generated") == true)
+    }
+
     @Test func `the monitor's own key stays, with a remark if it is weak or outdated`() {
         let (weak, old, new) = (key(.aes, at: 1), key(.aes256k, at: 2), key(.aes256k, at: 3))
         #expect(choice(binding: weak, []).remark?.contains("weak") == true)

@@ -18,10 +18,12 @@ struct RescuedMonitorKey {
         let chosen = KeyCopies(copies.all.filter { ciphers.allowed.contains($0.key.kind) }).chosen
         key = binding ?? chosen?.key
         guard let key else {
-            guard !copies.all.isEmpty else { return }
             let files = copies.files(differingFrom: nil).joined(separator: ", ")
+            let reason =
+                copies.all.isEmpty
+                ? "no source has it" : "these keyrings disagree or have a type that is not allowed: \(files)"
             remark =
-                "a new one is generated, because these keyrings disagree or have a type that is not allowed: \(files)"
+                "a new one is generated, because \(reason). Replace the copies that backups, archives and new monitors use"
             return
         }
         let used = "the \(key.kind) key of \(key.created.toTheSecond) UTC is used"
