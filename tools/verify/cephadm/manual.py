@@ -6,21 +6,8 @@ from pathlib import Path
 from lab.commands import REPOSITORY, require
 
 PAGES = REPOSITORY / "docs/operating"
-# Every command in a code block of these pages must be run, unless NOT_RUN names it.
+# Every command in a code block of these pages must be run.
 TASK_PAGES = ("create", "replace", "add-and-remove", "move", "upgrade", "keys", "full-disks")
-# No check runs these blocks as printed. Each is named by its page, and by a part that no other block of that page has.
-NOT_RUN = (
-    ("keys", "ceph auth import"),
-    ("keys", "install -o ceph"),
-    ("keys", "systemctl restart"),
-    ("keys", "auth rotate client.web"),
-    ("keys", "set-label-key"),
-    ("keys", "wipe-rotating-service-keys"),
-    ("keys", "ceph auth ls"),
-    ("keys", "-o old-mon.keyring"),
-    ("keys", "old-key-test.backup"),
-    ("keys", "auth rotate client.admin"),
-)
 
 
 def snippets(path: Path) -> tuple[list[str], list[str]]:
@@ -35,10 +22,6 @@ def snippets(path: Path) -> tuple[list[str], list[str]]:
 class Manual:
     def __init__(self) -> None:
         self._unused = {block for page in TASK_PAGES for block in snippets(PAGES / f"{page}.md")[0]}
-        for page, part in NOT_RUN:
-            blocks = [block for block in snippets(PAGES / f"{page}.md")[0] if part in block]
-            require(len(blocks) == 1, f"NOT_RUN names `{part}`, but {len(blocks)} blocks of {page}.md have it")
-            self._unused.discard(blocks[0])
 
     def take(self, page: str, part: str, changes: dict[str, str] | None = None) -> str:
         """Returns the first code that contains `part`, with the names and addresses that a reader would change."""

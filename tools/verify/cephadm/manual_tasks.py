@@ -1,5 +1,6 @@
 """The tasks of the operator's manual. Each begins and ends with the monitors a, b and c in a quorum."""
 
+import key_tasks
 from lab.commands import require, wait_for
 from package_site import HOST_OF, Site
 
@@ -40,18 +41,14 @@ def add(site: Site, name: str) -> None:
 def add_and_remove(site: Site) -> None:
     add(site, "d")
     site.wait_for_quorum("abcd")
+    require("quorum should be preserved" in site.follow("d", "add-and-remove", "ok-to-stop"), "mon.d may not stop")
     site.follow("d", "add-and-remove", "mon rm")
-
-
-def require_current_archive(site: Site, key: str) -> None:
-    site.cluster.ceph(f"config-key set {key} yes")
-    wait_for("the archive", lambda: site.shell("a", f"monstore-tool /var/lib/ceph-archive ask config-key get {key}"), seconds=90)
 
 
 def archive(site: Site) -> None:
     site.follow("a", "archive", "umask")
     site.follow("a", "archive", "systemctl enable")
-    require_current_archive(site, "archived")
+    site.require_current_archive("archived")
 
 
 def compact_and_convert(site: Site) -> None:
@@ -70,6 +67,7 @@ def upgrade(site: Site) -> None:
     for name in "abc":
         require(site.cluster.query("mon dump")["min_mon_release"] == 18, f"the release rose before the upgrade of mon.{name}")
         site.shell(name, "upgrade-ceph")
+        site.follow(name, "upgrade", "--check", {"-i a": f"-i {name}"})
         site.follow(name, "upgrade", "systemctl restart")
         site.wait_for_quorum("abc")
     wait_for("release 20", lambda: site.cluster.query("mon dump")["min_mon_release"] == 20, seconds=60)
@@ -80,17 +78,6 @@ def upgrade(site: Site) -> None:
     wait_for("one version", lambda: len(site.cluster.query("versions")["overall"]) == 1)
     site.wait_for_osds(since=0)
     site.cluster.ceph("osd require-osd-release tentacle")
-
-
-def rotate_keys(site: Site) -> None:
-    site.cluster.ceph("auth get-or-create client.old mon 'allow r'")
-    site.follow("a", "keys", "auth_allowed_ciphers")
-    site.follow("a", "keys", "auth rotate mon.")
-    site.follow("a", "archive", "umask")
-    for name in "abc":
-        site.shell(name, f"ceph auth get mon. -o /var/lib/ceph/mon/ceph-{name}/keyring; systemctl restart ceph-mon@{name}")
-        site.wait_for_quorum("abc")
-    require_current_archive(site, "rotated")
 
 
 def move(site: Site) -> None:
@@ -144,7 +131,7 @@ def recover_from_store(site: Site) -> None:
 
 
 def recover_from_archive(site: Site) -> None:
-    require_current_archive(site, "before-the-loss")
+    site.require_current_archive("before-the-loss")
     recover(site, "--members")
     site.cluster.ceph("config-key get before-the-loss")
     site.shell("a", "systemctl disable --now ceph-archive; rm -r /var/lib/ceph-archive")
@@ -166,6 +153,8 @@ def recover_from_osds(site: Site) -> None:
 
 
 TASKS = (
-    create, switch_back_and_replace, add_and_remove, archive, compact_and_convert, upgrade, rotate_keys, move,
+    create, switch_back_and_replace, add_and_remove, archive, key_tasks.import_monitor_key, key_tasks.import_admin_key,
+    compact_and_convert, upgrade, key_tasks.admit_older_clients, key_tasks.replace_leaked_client_key, key_tasks.replace_leaked_osd_key,
+    key_tasks.replace_leaked_monitor_key, key_tasks.rotate_admin_key, move,
     recover_with_majority, recover_with_survivor, recover_from_store, recover_from_archive, recover_from_backup, recover_from_osds,
 )

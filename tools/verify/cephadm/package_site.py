@@ -71,6 +71,10 @@ class Site:
     def wait_for_osds(self, since: int) -> None:
         wait_for("the OSDs", lambda: all(osd["up"] and osd["up_from"] > since for osd in self.cluster.query("osd dump")["osds"]))
 
+    def require_current_archive(self, key: str) -> None:
+        self.cluster.ceph(f"config-key set {key} yes")
+        wait_for("the archive", lambda: self.shell("a", f"monstore-tool /var/lib/ceph-archive ask config-key get {key}"), seconds=90)
+
     def require_program(self, name: str, path: str) -> None:
         self.wait_for_quorum("abc")
         running = self.shell(name, f"readlink /proc/$(systemctl show --value -p MainPID ceph-mon@{name})/exe").strip()
