@@ -5,10 +5,12 @@ import TestSupport
 /// Runs `monstore-tool`, and kills it at a random moment of its run.
 ///
 /// The length of a run changes with the host's load, so the longest delay follows it: a kill raises the delay, and a run that
-/// ends first lowers it. About four of five runs are then killed, in every phase.
+/// ends first lowers it. About four of five runs are then killed.
 struct ToolKiller {
     private(set) var runs = 0
+    /// The kills since the first complete run. Before that, the delays were too short to reach a run's end.
     private(set) var kills = 0
+    private var hasSeenEnd = false
     private var random: SeededRandom
     private var longestDelay = 0.1
 
@@ -27,7 +29,8 @@ struct ToolKiller {
         process.send(signal: SIGKILL)
         let wasKilled = process.waitForEnd() == 128 + SIGKILL
         runs += 1
-        if wasKilled { kills += 1 }
+        if !wasKilled { hasSeenEnd = true }
+        if wasKilled, hasSeenEnd { kills += 1 }
         longestDelay *= wasKilled ? 1.2 : 0.5
         return wasKilled
     }
