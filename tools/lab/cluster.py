@@ -69,6 +69,14 @@ class Cluster(Processes):
         except OSError as error:
             raise Failure(f"{daemon} does not answer '{prefix}': {error}\n{self.last_output(daemon)}") from error
 
+    def ask_json(self, daemon: str, prefix: str, seconds: int = 60) -> Any:
+        reply = self.ask_daemon(daemon, prefix, seconds, format="json")
+        try:
+            return json.loads(reply)
+        except ValueError as error:
+            # A Ceph daemon opens its admin socket before it registers its commands.
+            raise Failure(f"{daemon} does not answer '{prefix}': {reply!r}") from error
+
     def run(self, *command: object, stdin: str = "", seconds: int = 180) -> str:
         """Runs a program of the root."""
         return run(*self.root.command(*command), stdin=stdin, seconds=seconds, env=self.environment)

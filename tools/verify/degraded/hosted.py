@@ -4,7 +4,6 @@ import json
 import signal
 from collections.abc import Sequence
 from pathlib import Path
-from typing import Any
 
 from lab.cluster import Cluster
 from lab.commands import require, run, wait_for
@@ -100,9 +99,6 @@ class HostedCluster(Cluster):
         """The number of events that a client has completed."""
         require(self.is_running(event), f"the client of {event} has failed:\n{self.last_output(event)}")
         return (self.directory / event).stat().st_size
-
-    def ask_json(self, monitor: str, prefix: str) -> Any:
-        return json.loads(self.ask_daemon(monitor, prefix, format="json"))
 
     def live_bytes(self, monitor: str) -> int:
         """The size of a store's keys and values. Its files also depend on the time since the last compaction."""

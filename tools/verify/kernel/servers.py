@@ -1,11 +1,9 @@
 """The cluster under test: three monitors, a manager, two OSDs and two MDS daemons, with a pool for RBD and a file system."""
 
 import contextlib
-import json
 import shutil
 from collections.abc import Iterator
 from pathlib import Path
-from typing import Any
 
 from lab.cluster import Cluster
 from lab.commands import wait_for
@@ -102,9 +100,6 @@ class Servers(Cluster):
 
     def wait_for_full_quorum(self) -> None:
         wait_for("a quorum of three", lambda: self.query("quorum_status")["quorum"] == [0, 1, 2], 180, 0.3)
-
-    def ask_json(self, daemon: str, prefix: str) -> Any:
-        return json.loads(self.ask_daemon(daemon, prefix, format="json"))
 
     def wait_for_mds(self) -> str:
         """Returns the name of the active MDS."""
