@@ -19,6 +19,7 @@ struct ArchivePagesTests {
         "allow *", "ceph osd down", "cp -a", "mapbench archive", "monctl follow", "rados export",
         "rbd export",
         "entity osd.N exists but key does not match", "failed to fetch mon config",
+        "keeping this store, and not joining",
         "not read", "perhaps on the other side", "unobserved FROM TO",
     ]
     /// The cluster of this test runs 16.2 without a manager, and so lacks these commands.
@@ -178,6 +179,8 @@ struct ArchivePagesTests {
         try host.run("--op update-mon-db")
         try host.shell("cp -a /var/lib/ceph/mon/ceph-a /run/hosts/*/ceph/mon/ceph-? .")
         try host.run("compare", prints: "ceph-a", "ceph-b", "ceph-c")
+        host.substitutions["DATA_DIRECTORY"] = "ceph-b"
+        try host.run("DATA_DIRECTORY summary", prints: "mon.b", "last write")
         try host.run("ceph-b check", prints: "clean")
         try host.run("ceph-b repair")
         try host.shell("rm -r ceph-a")
